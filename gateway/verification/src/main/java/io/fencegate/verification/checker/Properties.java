@@ -9,6 +9,10 @@ import io.fencegate.verification.checker.grant.Forgery;
 import io.fencegate.verification.checker.grant.GrantOrder;
 import io.fencegate.verification.checker.grant.Uniqueness;
 import io.fencegate.verification.checker.live.Liveness;
+import io.fencegate.verification.checker.log.AppendedRecords;
+import io.fencegate.verification.checker.log.AtomicBatches;
+import io.fencegate.verification.checker.log.CompleteReads;
+import io.fencegate.verification.checker.log.TakeOvers;
 import io.fencegate.verification.checker.record.Durable;
 import io.fencegate.verification.checker.record.ExactlyOnce;
 import io.fencegate.verification.checker.record.FenceOrder;
@@ -68,6 +72,11 @@ public final class Properties {
         checkers.add(new ToldBefore(scene, findings));
         checkers.add(new Durable(scene, findings));
         checkers.add(new Forgery(scene, findings));
+        final AppendedRecords appended = new AppendedRecords(scene);
+        checkers.add(appended);
+        checkers.add(new CompleteReads(appended, findings));
+        checkers.add(new TakeOvers(appended, findings));
+        checkers.add(new AtomicBatches(appended, findings));
         return checkers;
     }
 }

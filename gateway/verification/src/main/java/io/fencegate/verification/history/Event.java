@@ -1,14 +1,18 @@
 package io.fencegate.verification.history;
 
+import io.fencegate.core.grant.PayloadCrc;
 import java.util.Objects;
 
 /**
  * One thing that was observed. Which fields are filled, and what they mean, {@link EventKind} says; the others are 0 or
- * empty.
+ * empty, and the offset is {@link #NO_OFFSET}.
  *
  * <p>Immutable; any thread.
  */
 public final class Event {
+    /** The offset of an event that has none. */
+    public static final long NO_OFFSET = -1;
+
     private final long atNs;
     private final EventKind kind;
     private final String actor;
@@ -21,6 +25,9 @@ public final class Event {
     private final long generation;
     private final long position;
     private final long fence;
+    private final long offset;
+    private final int batchIndex;
+    private final int batchCount;
     private final String word;
 
     Event(final EventBuilder from) {
@@ -36,6 +43,9 @@ public final class Event {
         generation = from.generation;
         position = from.position;
         fence = from.fence;
+        offset = from.offset;
+        batchIndex = from.batchIndex;
+        batchCount = from.batchCount;
         word = from.word;
     }
 
@@ -111,6 +121,26 @@ public final class Event {
         return fence;
     }
 
+    /** {@return an offset in the resource's log, or {@link #NO_OFFSET}} */
+    public long offset() {
+        return offset;
+    }
+
+    /** {@return a write's index in its batch, from 0} */
+    public int batchIndex() {
+        return batchIndex;
+    }
+
+    /** {@return the number of writes in that batch, or 0 for a write by itself} */
+    public int batchCount() {
+        return batchCount;
+    }
+
+    /** {@return whether this is a write that deletes its resource} */
+    public boolean isDeletion() {
+        return crc == PayloadCrc.DELETION && (kind == EventKind.WRITE_CALLED || kind == EventKind.APPENDED);
+    }
+
     /** An outcome, a reason, a fault. @return a word; empty: none */
     public String word() {
         return word;
@@ -141,6 +171,9 @@ public final class Event {
                 && generation == other.generation
                 && position == other.position
                 && fence == other.fence
+                && offset == other.offset
+                && batchIndex == other.batchIndex
+                && batchCount == other.batchCount
                 && word.equals(other.word);
     }
 

@@ -20,6 +20,9 @@ public final class EventBuilder {
     long generation;
     long position;
     long fence;
+    long offset = Event.NO_OFFSET;
+    int batchIndex;
+    int batchCount;
     String word = "";
 
     EventBuilder(final long atNs, final String actor, final EventKind kind) {
@@ -90,6 +93,19 @@ public final class EventBuilder {
     /** Sets the fence that an answer told. @param value a token, or 0 for none @return this */
     public EventBuilder fence(final long value) {
         fence = value;
+        return this;
+    }
+
+    /** Sets the offset. @param value from 0, or {@link Event#NO_OFFSET} @return this */
+    public EventBuilder offset(final long value) {
+        offset = value;
+        return this;
+    }
+
+    /** Makes a write part of a batch. @param index from 0 @param count writes in the batch @return this */
+    public EventBuilder batch(final int index, final int count) {
+        batchIndex = index;
+        batchCount = count;
         return this;
     }
 

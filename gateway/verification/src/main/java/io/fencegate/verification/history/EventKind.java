@@ -32,11 +32,14 @@ public enum EventKind {
      * fence.
      */
     OPEN_ENDED,
-    /** A caller writes: op, resource, clientId, token, sequence, crc (of the payload). */
+    /**
+     * A caller writes: op, resource, clientId, token, sequence, crc (of the payload), offset if it must get that one. The
+     * writes of a batch have consecutive ops, an index and a count. A snapshot's chunk has one of the {@link Words}.
+     */
     WRITE_CALLED,
     /**
      * What it was told: op, word (ACCEPTED, DUPLICATE, a verdict, IN_DOUBT, UNANSWERED), generation and position of the
-     * record if it was told them, fence if it was told one.
+     * record if it was told them, fence if it was told one, offset if its receipt has one.
      */
     WRITE_ENDED,
     /** A caller reads: op, resource. */
@@ -95,7 +98,25 @@ public enum EventKind {
     JOURNALED_WRITE,
 
     /** A gateway forgot a fence without a record: token. */
-    FENCE_RECLAIMED;
+    FENCE_RECLAIMED,
+
+    /** A trim was appended: resource, token, offset (the lowest that stays readable). */
+    TRIMMED,
+
+    /** A leader numbered the records that a resource already has: resource, offset (the next one). */
+    OFFSETS_ASSIGNED,
+
+    /** A reader starts, with no records: op (its number within the actor), resource, offset unless any will do. */
+    READER_STARTED,
+
+    /** A reader delivers a record: op, resource, offset, token, sequence, generation, position, crc if it has the payload. */
+    DELIVERED,
+
+    /** A reader ends with an error: op, resource, word (a verdict), offset (the first one) if it is TRIMMED. */
+    READER_REFUSED,
+
+    /** A new holder has caught up, and its state is what this reader has delivered: op, resource, token. */
+    TAKEN_OVER;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

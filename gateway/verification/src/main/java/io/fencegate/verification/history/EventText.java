@@ -57,6 +57,11 @@ public final class EventText {
         number(line, "generation", event.generation());
         number(line, "position", event.position());
         token(line, "fence", event.fence());
+        if (event.offset() != Event.NO_OFFSET) {
+            line.append(" offset=").append(event.offset());
+        }
+        number(line, "index", event.batchIndex());
+        number(line, "count", event.batchCount());
         return line.toString();
     }
 
@@ -100,6 +105,9 @@ public final class EventText {
             case "generation" -> event.generation(Long.parseLong(value));
             case "position" -> event.position(Long.parseLong(value));
             case "fence" -> event.fence(token(value));
+            case "offset" -> event.offset(Long.parseLong(value));
+            case "index" -> event.batch(Integer.parseInt(value), event.batchCount);
+            case "count" -> event.batch(event.batchIndex, Integer.parseInt(value));
             default -> throw new IllegalArgumentException("no event has this field: name=" + name);
         }
     }

@@ -1,7 +1,7 @@
 package io.fencegate.verification.history;
 
 /**
- * Words for the end of a call that are no verdict. A verdict's word is the name of its constant.
+ * Words of events that are no verdict. A verdict's word is the name of its constant.
  *
  * <p>Constants; any thread.
  */
@@ -11,6 +11,18 @@ public final class Words {
 
     /** The caller was told that the write may or may not have been accepted. */
     public static final String IN_DOUBT = "IN_DOUBT";
+
+    /** A reader that builds a state was refused trimmed records, and found no snapshot in their place. */
+    public static final String NO_SNAPSHOT = "NO_SNAPSHOT";
+
+    /** A write is the first chunk of a snapshot. */
+    public static final String FIRST_CHUNK = "FIRST_CHUNK";
+
+    /** A write is a chunk between the first and the last. */
+    public static final String CHUNK = "CHUNK";
+
+    /** A write is the last chunk of a snapshot that has several. */
+    public static final String LAST_CHUNK = "LAST_CHUNK";
 
     private Words() {}
 }

@@ -59,6 +59,10 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
             case STALL_LOG -> leader.stallLog(amount);
             case LOSE_LOG_SESSION -> leader.loseLogSession();
             case FILL_DISK -> fillDisks(isVariant ? List.of(member) : cluster.members(), amount);
+            case UPGRADE_MEMBERS -> {
+                killAll(false, amount);
+                cluster.members().forEach(SimulatedMember::upgrade);
+            }
             default -> throw new IllegalStateException("kind=" + stimulus.kind());
         }
     }

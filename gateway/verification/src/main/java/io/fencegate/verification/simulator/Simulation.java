@@ -11,6 +11,7 @@ import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.client.ClientWorld;
 import io.fencegate.verification.simulator.client.KeyOperator;
+import io.fencegate.verification.simulator.client.LogTask;
 import io.fencegate.verification.simulator.client.SimulatedClient;
 import io.fencegate.verification.simulator.client.Stranger;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
@@ -20,6 +21,7 @@ import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
 import io.fencegate.verification.simulator.plan.WorldSettings;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
+import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Agenda;
@@ -75,7 +77,7 @@ public final class Simulation {
         this.plan = plan;
         settings = plan.settings();
         chance = new Chance(plan.seed()).of("world");
-        final boolean isReplayed = plan.stimuli().stream().anyMatch(stimulus -> stimulus.kind() == StimulusKind.REPLAY);
+        final boolean isReplayed = plan.has(StimulusKind.REPLAY);
         history = new History(settings.header(isReplayed));
         network = new Network(agenda, settings.network(), chance.of("network"), tally);
         final KeyFile keys = new KeyFile(settings.gateway().keys().read());
@@ -90,7 +92,8 @@ public final class Simulation {
                 history,
                 tally,
                 settings.times(),
-                WRITE_TIMEOUT_NS);
+                WRITE_TIMEOUT_NS,
+                plan.hasLogs());
         stranger = new Stranger(clientWorld, chance.of("stranger"));
         operator = new KeyOperator(clientWorld, keys, this::onKeysChanged, chance.of("operator"));
     }
@@ -100,6 +103,9 @@ public final class Simulation {
         if (settings.replicas().isReplicated()) {
             final ReplicaCluster members =
                     new ReplicaCluster(agenda, network, settings.replicas(), ofGateway, own, tally, history);
+            if (plan.has(StimulusKind.UPGRADE_MEMBERS)) {
+                members.members().forEach(SimulatedMember::startUnnumbered);
+            }
             return new ReplicatedDeployment(members, agenda, chance, tally, history);
         }
         final SimulatedGateway single = new SimulatedGateway(agenda, ofGateway, own, tally, history);
@@ -234,8 +240,19 @@ public final class Simulation {
             case RAISE_FLOOR -> raiseFloor(client, resource, amount);
             case CHANGE_LIMIT -> changeLimit(stimulus.resource(), amount);
             case ROTATE_KEY -> operator.rotate();
+            case APPEND -> useLog(resource, LogTask.APPEND);
+            case APPEND_LONG -> useLog(resource, LogTask.APPEND_LONG);
+            case TRIM -> useLog(resource, LogTask.TRIM);
+            case SNAPSHOT_LOG -> useLog(resource, LogTask.SNAPSHOT);
+            case DELETE -> useLog(resource, LogTask.DELETE);
+            case FOLLOW -> client.follow(resource);
+            case READ_FROM -> client.readFromAnyOffset(resource);
             default -> gateway.inject(stimulus);
         }
+    }
+
+    private void useLog(final String resource, final LogTask task) {
+        clients.forEach(client -> client.useLog(resource, task));
     }
 
     private void burst(final long rounds) {

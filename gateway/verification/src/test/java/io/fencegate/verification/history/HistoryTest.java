@@ -53,6 +53,8 @@ class HistoryTest {
                 .crc(-1)
                 .record(Long.MAX_VALUE, -1)
                 .fence(Token.of(0, 1))
+                .offset(0)
+                .batch(1, 2)
                 .word(Verdict.STALE_TOKEN)
                 .build();
         assertEquals(full, EventText.parse(full.toString()));

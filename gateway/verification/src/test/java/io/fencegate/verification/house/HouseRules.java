@@ -83,6 +83,7 @@ final class HouseRules {
             "core",
             "storage.session",
             "storage.flow",
+            "storage.fetch",
             "storage.recovery",
             "client.session",
             "journal.recovery",

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,12 +40,12 @@ class SimulatedTraceTest {
         final ExecutorService runs = Executors.newFixedThreadPool(2);
         try {
             final Map<Long, Future<List<TraceVerdict>>> verdicts = new TreeMap<>();
-            for (long seed = 1; seed <= SEEDS; seed++) {
-                final History history = Simulation.run(Plan.of(seed)).history();
+            for (final Plan plan : plans().limit(SEEDS).toList()) {
+                final History history = Simulation.run(plan).history();
                 final List<Observed> resources = resources(history).stream()
                         .map(resource -> new Observed(history, resource))
                         .toList();
-                verdicts.put(seed, runs.submit(() -> validation.check(resources)));
+                verdicts.put(plan.seed(), runs.submit(() -> validation.check(resources)));
             }
             for (final Map.Entry<Long, Future<List<TraceVerdict>>> seed : verdicts.entrySet()) {
                 for (final TraceVerdict verdict : seed.getValue().get()) {
@@ -60,7 +61,7 @@ class SimulatedTraceTest {
     /** As if the gateway had answered opens before their fences were on disk. */
     @Test
     void aSimulatedTraceWithoutItsSyncsIsRefused() throws IOException, InterruptedException {
-        final History whole = Simulation.run(Plan.of(1)).history();
+        final History whole = Simulation.run(plans().findFirst().orElseThrow()).history();
         final History broken = new History(whole.header());
         whole.events().stream()
                 .filter(event -> event.kind() != EventKind.FENCE_SYNCED)
@@ -71,6 +72,11 @@ class SimulatedTraceTest {
         assertFalse(verdict.accepted());
         assertTrue(verdict.sentence().contains("OPEN_ANSWERED"), verdict.sentence());
         assertTrue(verdict.sentence().contains("is no AnswerOpen of the gateway"), verdict.sentence());
+    }
+
+    /** {@code Fencing.tla} has neither batches nor deletions. */
+    private static Stream<Plan> plans() {
+        return Stream.iterate(1L, seed -> seed + 1).map(Plan::of).filter(plan -> !plan.hasLogs());
     }
 
     private static TreeSet<String> resources(final History history) {

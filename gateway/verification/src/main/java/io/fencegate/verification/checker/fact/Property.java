@@ -14,6 +14,15 @@ public enum Property {
     S5,
     /** No forgery: with a key, no fence rises but by a grant of the sequencer. */
     S6,
+
+    /** Complete or refused: a reader gets consecutive records of one history at their offsets, or a justified error. */
+    S7,
+
+    /** Take-over: a new holder has caught up with every record of a lower token. */
+    S8,
+
+    /** Atomic batches: the journal and its readers have all of a batch or none of it. */
+    S9,
     /** Who asks for a lease and does not crash gets an answer. */
     L1,
     /** The holder of the newest token can open and write. */

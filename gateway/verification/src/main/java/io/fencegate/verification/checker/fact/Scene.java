@@ -23,6 +23,8 @@ public final class Scene {
             EventKind.FENCE_SYNCED,
             EventKind.OPEN_ANSWERED,
             EventKind.APPENDED,
+            EventKind.TRIMMED,
+            EventKind.OFFSETS_ASSIGNED,
             EventKind.JOURNAL_SYNCED,
             EventKind.RECOVERED,
             EventKind.JOURNAL_READ,

@@ -66,6 +66,7 @@ public final class Linearizability implements Checker {
     @Override
     public void onCalled(final Call call) {
         if (isOurs(call)) {
+            isExcused |= call.called().isDeletion();
             calls.put(call, null);
             events.add(call.called());
         }

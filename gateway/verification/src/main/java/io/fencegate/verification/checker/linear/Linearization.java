@@ -23,7 +23,7 @@ public record Linearization(Outcome outcome, List<Event> order, Violation violat
         NONE,
         /** The search was ended before it knew. */
         TOO_LARGE,
-        /** The gateway lost what its level does not keep: there need not be an order. */
+        /** The gateway lost what its level does not keep, or the resource was deleted, which the search does not model. */
         EXCUSED
     }
 }

@@ -57,7 +57,13 @@ public final class Liveness implements Checker {
             case HEALED -> healedNs = event.atNs();
             case FAULT -> onFault(event);
             case FENCE_RECLAIMED -> reclaimed = Math.max(reclaimed, event.token());
-            case APPENDED -> written.add(event.resource());
+            case APPENDED -> {
+                if (event.isDeletion()) {
+                    written.remove(event.resource());
+                } else {
+                    written.add(event.resource());
+                }
+            }
             case CRASHED -> open.remove(event.actor());
             case ISSUED -> newest.merge(event.resource(), event.token(), Math::max);
             default -> {

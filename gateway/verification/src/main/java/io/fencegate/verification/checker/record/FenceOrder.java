@@ -54,6 +54,7 @@ public final class FenceOrder implements Checker {
                 onAppended(place, event);
                 onWritten(place, event);
             }
+            case TRIMMED -> onWritten(place, event);
             case FENCE_SYNCED -> synced.merge(place, event.token(), Math::max);
             case OPEN_ANSWERED -> onAnswered(place, event);
             case RECOVERED -> {

@@ -33,6 +33,7 @@ public final class ToldBefore implements Checker {
     private final Map<Stream, Long> sequencesTold = new HashMap<>();
     private final Map<Call, Before> before = new HashMap<>();
     private final Set<Place> appended = new HashSet<>();
+    private final Set<String> mayBeDeleted = new HashSet<>();
     private final Map<String, String> gateways = new HashMap<>();
     private final Map<String, Long> synced = new HashMap<>();
     private final boolean seesAppends;
@@ -74,7 +75,9 @@ public final class ToldBefore implements Checker {
     @Override
     public void onCalled(final Call call) {
         final Event called = call.called();
-        if (called.kind() == EventKind.OPEN_CALLED || called.kind() == EventKind.READ_CALLED) {
+        if (called.isDeletion()) {
+            mayBeDeleted.add(called.resource());
+        } else if (called.kind() == EventKind.OPEN_CALLED || called.kind() == EventKind.READ_CALLED) {
             final Stream stream = new Stream(called.resource(), called.token());
             before.put(
                     call,
@@ -107,7 +110,9 @@ public final class ToldBefore implements Checker {
         final String resource = call.called().resource();
         findings.check(
                 Property.S5,
-                told.place == null || end.position() >= told.place.position(),
+                told.place == null
+                        || end.position() >= told.place.position()
+                        || end.position() == 0 && mayBeDeleted.contains(resource),
                 () -> "an answer tells of an older record than an earlier answer: resource=" + resource,
                 told.place,
                 call.called(),

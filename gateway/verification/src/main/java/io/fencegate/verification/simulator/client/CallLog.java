@@ -2,8 +2,11 @@ package io.fencegate.verification.simulator.client;
 
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.codecs.RecordFlags;
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.verification.history.Event;
@@ -136,35 +139,61 @@ final class CallLog {
     }
 
     void onWriteCalled(final WriterSession writer, final long sequence, final int crc) {
-        writes.computeIfAbsent(writer, key -> new ArrayDeque<>()).add(++ops);
-        final Grant grant = writer.grant();
-        history.add(event(EventKind.WRITE_CALLED)
-                .op(ops)
-                .resource(grant.resource())
-                .clientId(grant.clientId())
-                .token(grant.token())
-                .sequence(sequence)
-                .crc(crc));
+        history.add(writeCalled(writer, sequence, crc));
     }
 
-    /** What became of the oldest write that was not told. Writes are told once each, in the order of their offers. */
+    /** Each record of a batch is a write of its own in the history. */
+    void onBatchCalled(final WriterSession writer, final long sequenceLast, final Batch batch) {
+        final AppendRecords records = new AppendRecords();
+        records.wrap(batch.packed(), 0, batch.packedLength());
+        for (int index = 0; records.next(); index++) {
+            history.add(writeCalled(writer, sequenceLast - batch.count() + 1 + index, records.payloadCrc())
+                    .word(chunkWord(batch.flags()))
+                    .batch(index, batch.count())
+                    .offset(batch.offsetExpected() < 0 ? Event.NO_OFFSET : batch.offsetExpected() + index));
+        }
+    }
+
+    private static String chunkWord(final int flags) {
+        return switch (flags) {
+            case RecordFlags.NONE -> "";
+            case RecordFlags.CHUNK -> Words.CHUNK;
+            case RecordFlags.CHUNK | RecordFlags.CHUNK_FIRST -> Words.FIRST_CHUNK;
+            default -> Words.LAST_CHUNK;
+        };
+    }
+
+    private EventBuilder writeCalled(final WriterSession writer, final long sequence, final int crc) {
+        writes.computeIfAbsent(writer, key -> new ArrayDeque<>()).add(++ops);
+        return write(EventKind.WRITE_CALLED, ops, writer).sequence(sequence).crc(crc);
+    }
+
+    private EventBuilder write(final EventKind kind, final long op, final WriterSession writer) {
+        final Grant grant = writer.grant();
+        return event(kind)
+                .op(op)
+                .resource(grant.resource())
+                .clientId(grant.clientId())
+                .token(grant.token());
+    }
+
+    /** Records the outcome at the head of a window, once for each of its records. A trim has none. */
     void onWriteEnded(final WriterSession writer, final WriteWindow told) {
-        final long op = writes.get(writer).remove();
         final String word = switch (told.outcome()) {
             case ACCEPTED, REFUSED ->
                 told.verdict() == null ? Words.UNANSWERED : told.verdict().name();
             case IN_DOUBT -> Words.IN_DOUBT;
             case TIMED_OUT -> Words.UNANSWERED;
         };
-        history.add(event(EventKind.WRITE_ENDED)
-                .op(op)
-                .resource(writer.grant().resource())
-                .clientId(writer.grant().clientId())
-                .token(writer.grant().token())
-                .sequence(told.sequence())
-                .word(word)
-                .record(told.generation(), told.position())
-                .fence(told.fenceToken()));
+        final int count = told.request() == null ? 1 : told.request().count();
+        for (int later = count - 1; later >= 0; later--) {
+            history.add(write(EventKind.WRITE_ENDED, writes.get(writer).remove(), writer)
+                    .sequence(told.sequence() - later)
+                    .word(word)
+                    .record(told.generation(), told.position() == 0 ? 0 : told.position() - later)
+                    .offset(told.offset() < 0 ? Event.NO_OFFSET : told.offset() - later)
+                    .fence(told.fenceToken()));
+        }
     }
 
     /** The writer is closed: what it was not told, it never will be. */

@@ -19,6 +19,7 @@ import java.util.List;
  * @param tally of what went wrong
  * @param times of calls
  * @param writeTimeoutNs how long a writer tries to settle its writes
+ * @param hasLogs whether clients ask for offsets, and take resources over
  */
 public record ClientWorld(
         Agenda agenda,
@@ -28,4 +29,5 @@ public record ClientWorld(
         History history,
         FaultTally tally,
         CallTimes times,
-        long writeTimeoutNs) {}
+        long writeTimeoutNs,
+        boolean hasLogs) {}

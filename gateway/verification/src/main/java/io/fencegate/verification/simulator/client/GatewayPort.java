@@ -1,13 +1,15 @@
 package io.fencegate.verification.simulator.client;
 
 import io.fencegate.client.session.Backoff;
-import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.AnswerKind;
@@ -15,7 +17,7 @@ import io.fencegate.verification.simulator.gateway.Connection;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Network;
+import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,17 +33,20 @@ import org.agrona.DirectBuffer;
  */
 final class GatewayPort implements SessionPort {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int PAYLOAD_LENGTH_MAX = 1024;
+
+    /** Stands for the limit on a message's length. */
+    private static final int PART_COUNT_MAX = 3;
 
     private final Actor client;
     private final List<? extends Actor> gateways;
-    private final Network network;
+    private final ClientWorld world;
     private final long clientId;
     private final RetryTimer helloTimer;
     private final RetryTimer readTimer;
     private final Backoff backoff;
     private final CallLog calls;
     private final Map<Long, WriterSession> writerByOpen = new HashMap<>();
+    private final Map<Long, WriterSession> writerByTrim = new HashMap<>();
     private final Map<Integer, Map<Long, WriterSession>> routes = new HashMap<>();
     private Connection connection;
     private GatewayIdentity identity;
@@ -57,19 +62,17 @@ final class GatewayPort implements SessionPort {
 
     GatewayPort(
             final Actor client,
-            final List<? extends Actor> gateways,
-            final Network network,
+            final ClientWorld world,
             final long clientId,
-            final CallTimes times,
             final Jitter jitter,
             final CallLog calls) {
         this.client = client;
-        this.gateways = gateways;
-        this.readTimer = times.newRetryTimer();
-        this.network = network;
+        this.world = world;
+        this.gateways = world.gateways();
+        this.readTimer = world.times().newRetryTimer();
         this.clientId = clientId;
-        this.helloTimer = times.newRetryTimer();
-        this.backoff = times.newBackoff(jitter);
+        this.helloTimer = world.times().newRetryTimer();
+        this.backoff = world.times().newBackoff(jitter);
         this.calls = calls;
     }
 
@@ -84,7 +87,7 @@ final class GatewayPort implements SessionPort {
         }
         if (connection == null) {
             if (isNeeded && backoff.mayTry(nowNs)) {
-                connection = new Connection(network, client, gateways.get(member));
+                connection = new Connection(world.network(), client, gateways.get(member));
                 number++;
                 correlationId = 1;
                 helloTimer.start(nowNs);
@@ -125,12 +128,14 @@ final class GatewayPort implements SessionPort {
                     isActive = true;
                     isServed = false;
                     identity = new GatewayIdentity(reply.position(), reply.generation());
+                    useOffsets();
                 }
             }
             case OPENED -> onOpened(reply);
             case OPEN_REFUSED -> onOpenRefused(reply);
             case WRITE_ACCEPTED -> onWriteAccepted(reply);
             case WRITE_REFUSED -> onWriteRefused(reply);
+            case TRIMMED -> onTrimmed(reply);
             case LAST_RECORD -> {
                 isReadTimed = false;
                 calls.onRead(reply);
@@ -143,6 +148,12 @@ final class GatewayPort implements SessionPort {
             default -> throw new IllegalStateException("kind=" + reply.kind());
         }
         isServed |= reply.kind() != AnswerKind.WELCOME;
+    }
+
+    private void useOffsets() {
+        if (world.hasLogs()) {
+            connection.requests().send(Request.of(Request.Kind.USE_OFFSETS, connection, clientId));
+        }
     }
 
     private void onOpened(final Reply reply) {
@@ -163,7 +174,8 @@ final class GatewayPort implements SessionPort {
                         reply.lastToken(),
                         reply.sequence(),
                         reply.generation(),
-                        reply.position()));
+                        reply.position()),
+                reply.offset());
     }
 
     private void onOpenRefused(final Reply reply) {
@@ -198,6 +210,16 @@ final class GatewayPort implements SessionPort {
         }
     }
 
+    private void onTrimmed(final Reply reply) {
+        final WriterSession writer = writerByTrim.remove(reply.correlationId());
+        if (writer == null) {
+            lose("unexpected=Trimmed");
+        } else {
+            writer.onTrimmed(
+                    reply.correlationId(), reply.verdict(), reply.fenceToken(), reply.fenceClientId(), reply.offset());
+        }
+    }
+
     private WriterSession writer(final Reply reply) {
         return routes.getOrDefault(reply.handle(), Map.of()).get(reply.token());
     }
@@ -225,7 +247,7 @@ final class GatewayPort implements SessionPort {
         correlationId++;
         connection
                 .requests()
-                .send(new Request(kind, connection, correlationId, clientId, resource, 0, 0, handle, 0, 0, null));
+                .send(new Request(kind, connection, correlationId, clientId, resource, 0, 0, handle, 0, 0, null, null));
         return correlationId;
     }
 
@@ -251,7 +273,7 @@ final class GatewayPort implements SessionPort {
 
     @Override
     public int payloadLengthMax() {
-        return PAYLOAD_LENGTH_MAX;
+        return WireLimits.PAYLOAD_LENGTH_MAX;
     }
 
     @Override
@@ -276,6 +298,7 @@ final class GatewayPort implements SessionPort {
                         0,
                         0,
                         0,
+                        null,
                         null));
         return correlationId;
     }
@@ -307,8 +330,75 @@ final class GatewayPort implements SessionPort {
                         handle,
                         sequence,
                         payloadCrc,
-                        payload));
+                        payload,
+                        null));
         return true;
+    }
+
+    @Override
+    public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
+        if (!isActive) {
+            return false;
+        }
+        final AppendRecords records = new AppendRecords();
+        records.wrap(batch.packed(), 0, batch.packedLength());
+        int start = 0;
+        for (int index = 0; index < batch.count(); index += PART_COUNT_MAX) {
+            int length = 0;
+            for (int i = 0; i < PART_COUNT_MAX && records.next(); i++) {
+                length += AppendRecords.HEAD_LENGTH + records.payloadLength();
+            }
+            final byte[] packed = new byte[length];
+            batch.packed().getBytes(start, packed);
+            start += length;
+            final Request.LogFields part =
+                    new Request.LogFields(batch.offsetExpected(), batch.length(), batch.count(), index, batch.flags());
+            connection
+                    .requests()
+                    .send(new Request(
+                            Request.Kind.APPEND,
+                            connection,
+                            0,
+                            clientId,
+                            null,
+                            token,
+                            0,
+                            handle,
+                            sequence,
+                            0,
+                            packed,
+                            part));
+        }
+        if (batch.count() > PART_COUNT_MAX) {
+            world.tally().count(FaultKind.BATCH_IN_PARTS);
+        }
+        return true;
+    }
+
+    @Override
+    public long offerTrim(final WriterSession writer, final int handle, final long sequence, final long before) {
+        if (!isActive) {
+            return 0;
+        }
+        writerByTrim.put(++correlationId, writer);
+        final long token = writer.grant().token();
+        final Request.LogFields trim = new Request.LogFields(before, 0, 0, 0, 0);
+        connection
+                .requests()
+                .send(new Request(
+                        Request.Kind.TRIM,
+                        connection,
+                        correlationId,
+                        clientId,
+                        null,
+                        token,
+                        0,
+                        handle,
+                        sequence,
+                        0,
+                        null,
+                        trim));
+        return correlationId;
     }
 
     @Override
@@ -319,6 +409,7 @@ final class GatewayPort implements SessionPort {
             isActive = false;
             lossReason = reason;
             writerByOpen.clear();
+            writerByTrim.clear();
             routes.clear();
             calls.onSessionLost();
         }

@@ -24,16 +24,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@link WriterSession}, as an application does through either API, and records calls and results in the history.
  */
 final class Holding implements LeaseMachine.Listener {
-    private static final int PAYLOAD_LENGTH_MAX = 64;
     private static final int UNWRITTEN_MAX = 2 * SimulatedClient.WRITES_MAX;
     private static final int REOPEN_PERCENT = 5;
 
     final String resource;
+
+    /** Null in a run without logs. */
+    final LogUser log;
+
     LeaseCommand revoke;
     long revokeOp;
 
     private final PayloadCrc payloadCrc = new PayloadCrc();
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH_MAX]);
     private final SimulatedClient client;
     private final CallLog calls;
     private final LeaseMachine lease;
@@ -55,6 +57,7 @@ final class Holding implements LeaseMachine.Listener {
         this.resource = resource;
         this.client = client;
         this.calls = calls;
+        this.log = client.newLogUser(resource);
         this.lease = new LeaseMachine(engine, resource, this);
     }
 
@@ -109,12 +112,18 @@ final class Holding implements LeaseMachine.Listener {
         isLost = !mayHaveLease;
         hasTriedHeal = false;
         writer = client.openWriter(granted);
+        if (log != null) {
+            log.onWriterOpened();
+        }
     }
 
     void forgetGrant() {
         if (writer != null) {
             writer.close();
             calls.onClosed(writer);
+        }
+        if (log != null) {
+            log.onWriterClosed();
         }
         writer = null;
         grant = null;
@@ -238,11 +247,12 @@ final class Holding implements LeaseMachine.Listener {
                 writer.reopen();
             }
         }
-        while (unwritten > 0) {
+        if (log != null) {
+            log.offer(writer, gateway);
+        }
+        while (unwritten > 0 && (log == null || !log.isTakingOver())) {
             final int length = 8 + chance.below(40);
-            final long serial = client.nextPayloadSerial();
-            payload.putLong(0, client.clientId() ^ serial);
-            payload.setMemory(8, length - 8, (byte) serial);
+            final UnsafeBuffer payload = new UnsafeBuffer(client.nextPayload(length));
             final long sequence = writer.offer(gateway, payload, 0, length);
             if (sequence <= 0) {
                 return;
@@ -255,6 +265,9 @@ final class Holding implements LeaseMachine.Listener {
     void recordOutcomes() {
         while (writer.window().hasAnswer()) {
             calls.onWriteEnded(writer, writer.window());
+            if (log != null) {
+                log.onOutcome(writer.window());
+            }
             writer.window().remove();
         }
         writer.recycleWindow();

@@ -11,14 +11,17 @@ import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterSessions;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.verification.simulator.fetch.FetchReply;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.sequencer.Egress;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A client process. It runs the shipped {@link LeaseEngine} and {@link WriterSessions} over the simulated network. Half
@@ -79,7 +82,7 @@ public final class SimulatedClient extends Actor {
         if ((clientId & 2) != 0) {
             sequencer.identifyAs(clientId, name);
         }
-        this.gateway = new GatewayPort(this, world.gateways(), world.network(), clientId, times, jitter, calls);
+        this.gateway = new GatewayPort(this, world, clientId, jitter, calls);
         this.operator = new Operator(clientId, calls, engine.requestIds(), world.tally(), this::beginIfUp);
         this.heals = chance.of("healing").once(HEALING_PERCENT);
     }
@@ -131,6 +134,31 @@ public final class SimulatedClient extends Actor {
                 count(FaultKind.ZOMBIE_WROTE);
             }
             holding.write(count);
+            wake(0);
+        }
+    }
+
+    /** Carries out a task under the client's grant, if it has one. */
+    public void useLog(final String resource, final LogTask task) {
+        final Holding holding = holding(resource);
+        if (isUp() && holding.writer() != null) {
+            holding.log.add(task);
+            wake(0);
+        }
+    }
+
+    /** Follows a resource as a standby, unless the client does so already. */
+    public void follow(final String resource) {
+        if (isUp()) {
+            holding(resource).log.follow();
+            wake(0);
+        }
+    }
+
+    /** Reads a resource from some offset, in place of the previous such read. */
+    public void readFromAnyOffset(final String resource) {
+        if (isUp()) {
+            holding(resource).log.readFromAnyOffset();
             wake(0);
         }
     }
@@ -194,10 +222,15 @@ public final class SimulatedClient extends Actor {
                 sequencer.onEgress(egress, realNs);
             } else if (message instanceof Reply reply) {
                 gateway.onReply(reply);
+            } else if (message instanceof FetchReply reply) {
+                holding(reply.request().resource()).log.onReply(reply, realNs);
             }
         }
         workLeases(realNs);
         workWriters(writersClock.advance(realNs));
+        if (world.hasLogs()) {
+            holdings.values().forEach(holding -> holding.log.pollReaders(realNs));
+        }
         wake(DUTY_CYCLE_NS);
     }
 
@@ -256,8 +289,16 @@ public final class SimulatedClient extends Actor {
         world.tally().count(fault);
     }
 
-    long nextPayloadSerial() {
-        return ++payloadSerial;
+    LogUser newLogUser(final String resource) {
+        return world.hasLogs() ? new LogUser(world, this, resource, calls, chance) : null;
+    }
+
+    /** Returns a payload of at least 8 bytes that differs from all others. */
+    byte[] nextPayload(final int length) {
+        final byte[] payload = new byte[length];
+        Arrays.fill(payload, (byte) ++payloadSerial);
+        new UnsafeBuffer(payload).putLong(0, clientId ^ payloadSerial);
+        return payload;
     }
 
     long realNs() {

@@ -65,6 +65,7 @@ public final class Stranger extends Actor {
                 0,
                 0,
                 0,
+                null,
                 null));
         wake(0);
     }
@@ -74,7 +75,18 @@ public final class Stranger extends Actor {
         hello(clientId);
         for (int sequence = 1; sequence <= UNOPENED_WRITES; sequence++) {
             unsaid.add(new Request(
-                    Request.Kind.WRITE, connection, 0, clientId, null, LOWEST_TOKEN, 0, 0, sequence, 0, new byte[0]));
+                    Request.Kind.WRITE,
+                    connection,
+                    0,
+                    clientId,
+                    null,
+                    LOWEST_TOKEN,
+                    0,
+                    0,
+                    sequence,
+                    0,
+                    new byte[0],
+                    null));
         }
     }
 
@@ -99,7 +111,8 @@ public final class Stranger extends Actor {
         final String resource = granted.resource();
         connection
                 .requests()
-                .send(new Request(Request.Kind.OPEN, connection, 2, clientId, resource, token, seal, 0, 0, 0, null));
+                .send(new Request(
+                        Request.Kind.OPEN, connection, 2, clientId, resource, token, seal, 0, 0, 0, null, null));
     }
 
     /** Says again what it overheard, in order. @param overheard requests of others */
@@ -110,7 +123,7 @@ public final class Stranger extends Actor {
         final int first = chance.below(overheard.size());
         hello(overheard.get(first).clientId());
         for (final Request request : overheard.subList(first, overheard.size())) {
-            if (request.kind() == Request.Kind.OPEN || request.kind() == Request.Kind.WRITE) {
+            if (request.kind().isAppending()) {
                 world.tally().count(FaultKind.REPLAYED);
                 unsaid.add(request.over(connection));
             }

@@ -9,12 +9,21 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A checkpoint as it stands on the simulated disk: there, whole, or not. Immutable. */
-record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
-    static final DiskCheckpoint NONE = new DiskCheckpoint(Checkpoint.NONE, List.of());
+record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources, boolean isNumbered) {
+    static final DiskCheckpoint NONE = new DiskCheckpoint(Checkpoint.NONE, List.of(), false);
 
     /** A resource; the fields of its last record are kept as they are told. */
     record Resource(
-            String name, long[] fence, boolean isJournaled, boolean isReclaimJournaled, long[] last, int[] crcs) {}
+            String name,
+            long[] fence,
+            boolean isJournaled,
+            boolean isReclaimJournaled,
+            long[] last,
+            int[] crcs,
+            Offsets offsets) {}
+
+    /** What a checkpoint holds of a resource as a log. */
+    record Offsets(long trimmed, long next, long incarnation, boolean isKept) {}
 
     static DiskCheckpoint of(final Checkpoint checkpoint, final FenceLedger ledger) {
         final List<Resource> resources = new ArrayList<>();
@@ -33,9 +42,10 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
                         state.lastPosition(),
                         state.lastLocator()
                     },
-                    new int[] {state.lastPayloadCrc(), state.runningCrc()}));
+                    new int[] {state.lastPayloadCrc(), state.runningCrc()},
+                    new Offsets(state.offsetTrimmed(), state.offsetNext(), state.incarnation(), state.isKept())));
         }
-        return new DiskCheckpoint(checkpoint, resources);
+        return new DiskCheckpoint(checkpoint, resources, ledger.isNumbered());
     }
 
     void fill(final int handle, final FenceState state) {
@@ -43,10 +53,12 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
         final byte[] name = resource.name.getBytes(StandardCharsets.UTF_8);
         final long[] fence = resource.fence;
         final long[] last = resource.last;
+        final Offsets offsets = resource.offsets;
         state.named(handle, new UnsafeBuffer(name), 0, name.length)
                 .fence(fence[0], fence[1], fence[2], resource.isJournaled)
                 .reclaimed(fence[3], resource.isReclaimJournaled)
                 .last(last[0], last[1], resource.crcs[0], resource.crcs[1])
-                .lastRecord(last[2], last[3], last[4]);
+                .lastRecord(last[2], last[3], last[4])
+                .offsets(offsets.trimmed, offsets.next, offsets.incarnation, offsets.isKept);
     }
 }

@@ -40,6 +40,11 @@ final class DiskEntries implements EntrySource {
     }
 
     @Override
+    public boolean isNumbered() {
+        return disk.checkpoint.isNumbered();
+    }
+
+    @Override
     public boolean nextResource(final FenceState resource) {
         if (nextResource == disk.checkpoint.resources().size()) {
             return false;

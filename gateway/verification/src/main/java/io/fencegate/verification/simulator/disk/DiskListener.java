@@ -20,6 +20,16 @@ public interface DiskListener {
     /** The journal is on disk up to here. */
     void onSynced(long position);
 
+    /** A trim was journaled. */
+    default void onTrimmed(final int handle, final long token, final long offsetBefore) {
+        // Only a history needs it.
+    }
+
+    /** Recovery has left out a batch whose first record was intact. */
+    default void onBatchTorn() {
+        // Only a tally needs it.
+    }
+
     /** A fence was reclaimed. */
     default void onFenceReclaimed(final long token) {
         // Only a history needs it.

@@ -23,7 +23,15 @@ final class DiskRecord {
     int payloadCrc;
     int verdictCode;
     long journalId;
+    long offsetTrimmed;
+    int batchIndex;
+    int batchCount = 1;
+    int flags;
     String name = "";
+
+    /** Of a write, or null. */
+    byte[] payload;
+
     int crc;
     boolean isTorn;
     boolean isGone;
@@ -51,7 +59,12 @@ final class DiskRecord {
         copy.payloadCrc = payloadCrc;
         copy.verdictCode = verdictCode;
         copy.journalId = journalId;
+        copy.offsetTrimmed = offsetTrimmed;
+        copy.batchIndex = batchIndex;
+        copy.batchCount = batchCount;
+        copy.flags = flags;
         copy.name = name;
+        copy.payload = payload;
         copy.crc = crc;
         copy.isTorn = isTorn;
         copy.isGone = isGone;
@@ -78,7 +91,11 @@ final class DiskRecord {
                 .putLong(seal)
                 .putInt(payloadCrc)
                 .putInt(verdictCode)
-                .putLong(journalId);
+                .putLong(journalId)
+                .putLong(offsetTrimmed)
+                .putInt(batchIndex)
+                .putInt(batchCount)
+                .putInt(flags);
         final CRC32C checksum = new CRC32C();
         checksum.update(fields.flip());
         checksum.update(name.getBytes(StandardCharsets.UTF_8));
@@ -98,8 +115,11 @@ final class DiskRecord {
                 .handle(handle)
                 .grant(token, clientId, seal)
                 .write(sequence, payloadCrc)
+                .batch(batchIndex, batchCount, flags)
+                .offsets(offsetTrimmed, 0, 0)
+                .numberedStart(kind == RecordView.Kind.GENERATION_STARTED)
                 .started(kind == RecordView.Kind.GENERATION_STARTED ? generation : 0, journalId);
-        final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+        final byte[] bytes = payload != null ? payload : name.getBytes(StandardCharsets.UTF_8);
         view.bytes(new UnsafeBuffer(bytes), 0, bytes.length);
     }
 }

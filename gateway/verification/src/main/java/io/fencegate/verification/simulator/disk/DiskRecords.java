@@ -60,6 +60,22 @@ final class DiskRecords implements RecordSource {
     }
 
     @Override
+    public boolean peek(final int distance, final RecordView record) {
+        final List<DiskRecord> records = disk.generations.get(generation());
+        final int peeked = next - 1 + distance;
+        if (peeked >= records.size() || records.get(peeked).isGone) {
+            return false;
+        }
+        records.get(peeked).fill(record);
+        return true;
+    }
+
+    @Override
+    public void unread() {
+        next--;
+    }
+
+    @Override
     public void salvage(final long generation, final RecordHandler handler) {
         final RecordView view = new RecordView();
         for (final DiskRecord record : disk.generations.getOrDefault(generation, List.of())) {

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.disk;
 
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -8,6 +9,7 @@ import io.fencegate.journal.recovery.CheckpointSteps;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalRecovery;
+import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.journal.recovery.RecoveryPlan;
@@ -16,6 +18,7 @@ import io.fencegate.journal.recovery.StartSteps;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.SyncProgress;
+import io.fencegate.storage.session.BatchHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,8 @@ import org.agrona.DirectBuffer;
  * <p>One thread.
  */
 public final class JournalWriter implements Recorder, SyncProgress {
+    private static final int BATCHES_PER_SEGMENT = 4;
+
     private final SimulatedDisk disk;
     private final DiskSettings settings;
     private final DiskListener listener;
@@ -38,6 +43,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
     private int crc;
     private long syncedPosition;
     private long syncedOffset;
+    private int roomRequests;
     private int stepsToLive = Integer.MAX_VALUE;
 
     /**
@@ -81,6 +87,9 @@ public final class JournalWriter implements Recorder, SyncProgress {
             final RecoveryPlan plan = found.raisedTo(told);
             recovered = plan.position();
             listener.onRecovered(plan.generationNext(), recovered);
+            if (disk.startsBatchAt(recovered + 1)) {
+                listener.onBatchTorn();
+            }
             StartOrder.begin(plan, ledger, new Start());
             return plan.floor();
         }
@@ -216,14 +225,75 @@ public final class JournalWriter implements Recorder, SyncProgress {
 
     @Override
     public long appendAccepted(final WriteRequest write) {
+        final DiskRecord record = nextWrite(write.handle(), write.token(), write.sequence(), write.payloadCrc());
+        return appendWrite(record, write.payloadBuffer(), write.payloadOffset(), write.payloadLength());
+    }
+
+    /** Now and then a batch has to wait, as for the next segment. */
+    @Override
+    public Room roomForBatch(final int count, final int payloadLength) {
+        if (position - recovered + count > settings.recordsMax()) {
+            return Room.NONE;
+        }
+        return ++roomRequests % BATCHES_PER_SEGMENT == 0 ? Room.SOON : Room.AVAILABLE;
+    }
+
+    @Override
+    public long appendBatch(final BatchHeader batch, final AppendRecords parts) {
+        for (int index = 0; parts.next(); index++) {
+            final DiskRecord record =
+                    nextWrite(batch.handle(), batch.token(), batch.sequence() + index, parts.payloadCrc());
+            record.batchIndex = index;
+            record.batchCount = batch.count();
+            record.flags = batch.flags();
+            appendWrite(record, parts.buffer(), parts.payloadOffset(), parts.payloadLength());
+        }
+        return position;
+    }
+
+    private DiskRecord nextWrite(final int handle, final long token, final long sequence, final int payloadCrc) {
         final DiskRecord record = next(RecordView.Kind.WRITE_ACCEPTED);
-        record.handle = write.handle();
-        record.token = write.token();
-        record.sequence = write.sequence();
-        record.payloadCrc = write.payloadCrc();
+        record.handle = handle;
+        record.token = token;
+        record.sequence = sequence;
+        record.payloadCrc = payloadCrc;
+        return record;
+    }
+
+    private long appendWrite(final DiskRecord record, final DirectBuffer buffer, final int offset, final int length) {
+        record.payload = new byte[length];
+        buffer.getBytes(offset, record.payload);
         append(record);
         listener.onAppended(record.handle, record.token, record.sequence, record.payloadCrc, generation, position);
         return position;
+    }
+
+    @Override
+    public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        final DiskRecord record = next(RecordView.Kind.RESOURCE_TRIMMED);
+        record.handle = handle;
+        record.token = token;
+        record.offsetTrimmed = offsetBefore;
+        append(record);
+        listener.onTrimmed(handle, token, offsetBefore);
+        return position;
+    }
+
+    /** Reads the records after position {@code after}, up to position {@code last}. */
+    public void read(final long after, final long last, final RecordHandler handler) {
+        if (after < recovered) {
+            JournalContents.read(disk, record -> {
+                if (record.position() > after && record.position() <= last) {
+                    handler.onRecord(record);
+                }
+            });
+            return;
+        }
+        final RecordView view = new RecordView();
+        for (final DiskRecord record : records.subList((int) (after - recovered), (int) (last - recovered))) {
+            record.fill(view);
+            handler.onRecord(view);
+        }
     }
 
     @Override
@@ -292,11 +362,11 @@ public final class JournalWriter implements Recorder, SyncProgress {
     /**
      * A segment that was left is synced, whatever the level; and a checkpoint tells of it.
      *
-     * @param segmentEnd position of its last record, not below the synced position
+     * @param segmentEnd position of its last record or one of its last batch, not below the synced position
      */
     public void checkpoint(final long segmentEnd) {
         step();
-        recordsSynced(segmentEnd);
+        recordsSynced(batchEnd(segmentEnd));
         try (FenceLedger ledger = new FenceLedger(disk.journalId)) {
             CheckpointOrder.advance(
                     new DiskEntries(disk),
@@ -306,6 +376,11 @@ public final class JournalWriter implements Recorder, SyncProgress {
                     ledger,
                     new Replacement());
         }
+    }
+
+    private long batchEnd(final long inBatch) {
+        final DiskRecord record = records.get((int) (inBatch - recovered - 1));
+        return inBatch + record.batchCount - 1 - record.batchIndex;
     }
 
     /** Each step leaves something on disk, and may be the last. */

@@ -87,6 +87,14 @@ public final class SimulatedDisk {
         return journalId;
     }
 
+    /** Whether the newest generation has an intact first record of a batch at a position. */
+    boolean startsBatchAt(final long position) {
+        return !generations.isEmpty()
+                && generations.lastEntry().getValue().stream()
+                        .filter(record -> record.position == position && !record.isGone && !record.isTorn)
+                        .anyMatch(record -> record.batchCount > 1);
+    }
+
     /** Offset of an entry, counted over all files. */
     long offsetOf(final int index) {
         return entriesOffset + index * ENTRY_LENGTH;

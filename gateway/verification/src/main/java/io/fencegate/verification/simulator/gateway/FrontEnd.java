@@ -10,6 +10,9 @@ import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.verification.simulator.fetch.FetchRequest;
+import io.fencegate.verification.simulator.fetch.FetchServer;
+import io.fencegate.verification.simulator.fetch.FetchSource;
 import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -29,6 +32,7 @@ public final class FrontEnd {
     private final GatewaySettings settings;
     private final Chance chance;
     private final Host host;
+    private final FetchServer fetches;
     private DutyCycle duty;
     private SimulatedCaller turnedTo;
     private Request served;
@@ -56,6 +60,7 @@ public final class FrontEnd {
         this.settings = settings;
         this.chance = chance;
         this.host = host;
+        fetches = new FetchServer(chance);
     }
 
     /** Starts an event loop that refuses sessions. @param nowNs the process's clock */
@@ -63,19 +68,22 @@ public final class FrontEnd {
         duty = new DutyCycle(new RecoveringRules(this::send, verdicts), verdicts, nowNs);
     }
 
-    /** Begins to serve. @param rules that decide requests @param nowNs the process's clock */
-    public void serve(final GatewayRules rules, final long nowNs) {
+    /** Begins to serve. @param rules that decide requests @param journal for fetches @param nowNs the process's clock */
+    public void serve(final GatewayRules rules, final FetchSource journal, final long nowNs) {
+        fetches.serve(journal);
         duty.setRules(rules, nowNs);
     }
 
     /** Ends all sessions without their pending responses, and refuses new ones. @param nowNs the process's clock */
     public void standBy(final long nowNs) {
+        fetches.stop();
         duty.endSessions(SessionEnd.NOT_LEADER);
         duty.setRules(new RecoveringRules(this::send, verdicts), nowNs);
     }
 
     /** Drops all connections, because the process has died. */
     public void onKilled() {
+        fetches.stop();
         callers.values().forEach(caller -> caller.connection().refuse());
         ended.addAll(callers.keySet());
         callers.clear();
@@ -101,10 +109,16 @@ public final class FrontEnd {
         caller.add(request);
     }
 
+    /** Queues a fetch. @param request that has arrived @param nowNs the process's clock */
+    public void onFetch(final FetchRequest request, final long nowNs) {
+        fetches.onRequest(request, nowNs);
+    }
+
     /** Runs one duty cycle. @param nowNs the process's clock */
     public void doWork(final long nowNs) {
         duty.startCycle(nowNs, nowNs);
         duty.serve();
+        fetches.doWork(nowNs);
         if (duty.isSessionCheckDue()) {
             duty.checkSessions();
         }
@@ -168,7 +182,7 @@ public final class FrontEnd {
         final Connection connection = turnedTo.connection();
         final Reply reply = answer.kind() == AnswerKind.WELCOME
                 ? Reply.welcome(connection, answer, session, host.journalId(), host.generation())
-                : Reply.of(connection, answer);
+                : Reply.of(connection, answer, session);
         connection.replies().send(reply);
         if (answer.kind() == AnswerKind.OPENED) {
             host.onOpened(answer);

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.gateway;
 
+import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.AnswerKind;
@@ -39,10 +40,17 @@ public record Reply(
         private static final Fence NONE = new Fence(0, 0, 0);
     }
 
-    /** Where something stands. Immutable. @param generation of the gateway @param position in the journal */
-    public record Place(long generation, long position) {}
+    /**
+     * Where something stands. Immutable.
+     *
+     * @param generation of the gateway
+     * @param position in the journal
+     * @param offset the base in an open, the next offset after a trim, or {@link WriterSession#NO_OFFSETS}
+     */
+    public record Place(long generation, long position, long offset) {}
 
-    static Reply of(final Connection connection, final Answer answer) {
+    static Reply of(final Connection connection, final Answer answer, final Session session) {
+        final boolean hasOffset = answer.kind() == AnswerKind.TRIMMED || session.usesOffsets() && answer.hasOffset();
         return new Reply(
                 connection,
                 answer.kind(),
@@ -55,7 +63,10 @@ public record Reply(
                 answer.lastToken(),
                 answer.crc(),
                 new Fence(answer.fenceToken(), answer.fenceClientId(), answer.proof()),
-                new Place(answer.record().generation(), answer.record().position()));
+                new Place(
+                        answer.record().generation(),
+                        answer.record().position(),
+                        hasOffset ? answer.offset() : WriterSession.NO_OFFSETS));
     }
 
     static Reply welcome(
@@ -76,7 +87,7 @@ public record Reply(
                 0,
                 0,
                 Fence.NONE,
-                new Place(generation, journalId));
+                new Place(generation, journalId, WriterSession.NO_OFFSETS));
     }
 
     /** Token that fences the caller. @return 0 where none does */
@@ -102,5 +113,10 @@ public record Reply(
     /** Position of the record, or in a welcome the journal's identity. @return 0 where there is none */
     public long position() {
         return place.position();
+    }
+
+    /** {@return the offset that the response reports; see {@link Place}} */
+    public long offset() {
+        return place.offset();
     }
 }

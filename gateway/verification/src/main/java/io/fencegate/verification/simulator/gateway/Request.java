@@ -13,7 +13,8 @@ package io.fencegate.verification.simulator.gateway;
  * @param handle of the resource written to, or read by it
  * @param sequence of the write
  * @param payloadCrc of the write
- * @param payload of the write
+ * @param payload of the write, or the packed records of an append
+ * @param log the further fields of an append or a trim
  */
 public record Request(
         Kind kind,
@@ -26,7 +27,19 @@ public record Request(
         int handle,
         long sequence,
         int payloadCrc,
-        byte[] payload) {
+        byte[] payload,
+        LogFields log) {
+    /**
+     * What an append has beside the fields of a write. A trim has only the offset. Immutable.
+     *
+     * @param offset the condition, or the offset before which to trim
+     * @param length the payload bytes of the whole batch
+     * @param count the records of the whole batch
+     * @param index of this part's first record
+     * @param flags of every record
+     */
+    public record LogFields(long offset, int length, int count, int index, int flags) {}
+
     /** What a message is. Immutable; any thread. */
     public enum Kind {
         /** Says who the client is. */
@@ -42,17 +55,39 @@ public record Request(
         /** Says that the client lives. */
         KEEP_ALIVE,
         /** Says that the client leaves. */
-        GOODBYE
+        GOODBYE,
+        /** Asks for offsets in responses. */
+        USE_OFFSETS,
+        /** Carries a part of a batch. */
+        APPEND,
+        /** Trims. */
+        TRIM;
+
+        /** {@return whether such a request may add records to the journal} */
+        public boolean isAppending() {
+            return this == OPEN || this == WRITE || this == APPEND || this == TRIM;
+        }
     }
 
     /** A message without contents. @return of that kind */
     public static Request of(final Kind kind, final Connection connection, final long clientId) {
-        return new Request(kind, connection, 1, clientId, null, 0, 0, 0, 0, 0, null);
+        return new Request(kind, connection, 1, clientId, null, 0, 0, 0, 0, 0, null, null);
     }
 
     /** The same request, said by somebody else. @param other connection that it comes over @return with the same contents */
     public Request over(final Connection other) {
         return new Request(
-                kind, other, correlationId, clientId, resource, token, seal, handle, sequence, payloadCrc, payload);
+                kind,
+                other,
+                correlationId,
+                clientId,
+                resource,
+                token,
+                seal,
+                handle,
+                sequence,
+                payloadCrc,
+                payload,
+                log);
     }
 }

@@ -4,9 +4,11 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.flow.AppendRequest;
 import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.SessionConnection;
+import io.fencegate.storage.flow.TrimRequest;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,8 @@ final class SimulatedCaller implements SessionConnection {
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private final OpenRequest open = new OpenRequest();
     private final WriteRequest write = new WriteRequest();
+    private final AppendRequest append = new AppendRequest();
+    private final TrimRequest trim = new TrimRequest();
     private final FrontEnd frontEnd;
     private final Connection connection;
     private final Session session;
@@ -52,9 +56,18 @@ final class SimulatedCaller implements SessionConnection {
                 && session.isRead()
                 && !requests.isEmpty()
                 && intake.accepts(templateId(requests.peek()))) {
-            frontEnd.serves(requests.peek());
-            dispatch(requests.poll(), frontEnd.requests());
+            final Request request = requests.peek();
+            frontEnd.serves(request);
+            if (request.kind() != Request.Kind.APPEND) {
+                dispatch(request, frontEnd.requests());
+            } else if (!frontEnd.requests().onAppend(session, appendOf(request))) {
+                break;
+            }
+            requests.remove();
             count++;
+            if (request.kind() == Request.Kind.APPEND && append.isLongerThanRecord()) {
+                break;
+            }
         }
         return count;
     }
@@ -63,6 +76,8 @@ final class SimulatedCaller implements SessionConnection {
         return switch (request.kind()) {
             case WRITE -> WireTemplates.WRITE;
             case OPEN -> WireTemplates.OPEN;
+            case APPEND -> WireTemplates.APPEND;
+            case TRIM -> WireTemplates.TRIM;
             default -> 0;
         };
     }
@@ -80,9 +95,30 @@ final class SimulatedCaller implements SessionConnection {
             case READ -> handler.onRead(session, correlationId, openOf(request));
             case READ_BY_HANDLE -> handler.onReadByHandle(session, correlationId, request.handle());
             case KEEP_ALIVE -> handler.onKeepAlive(session);
+            case USE_OFFSETS -> handler.onUseOffsets(session);
+            case TRIM ->
+                handler.onTrim(
+                        session,
+                        trim.set(
+                                correlationId,
+                                request.handle(),
+                                request.token(),
+                                request.sequence(),
+                                request.log().offset()));
             case GOODBYE -> handler.onGoodbye(session);
             default -> throw new IllegalStateException("kind=" + request.kind());
         }
+    }
+
+    private AppendRequest appendOf(final Request request) {
+        final Request.LogFields part = request.log();
+        append.header()
+                .target(request.handle(), request.token(), request.sequence(), part.offset())
+                .content(part.count(), part.length(), part.flags());
+        if (!append.tryWrap(part.index(), new UnsafeBuffer(request.payload()), 0, request.payload().length)) {
+            throw new IllegalStateException("a client has sent a malformed part of a batch: " + part);
+        }
+        return append;
     }
 
     private OpenRequest openOf(final Request request) {

@@ -2,6 +2,7 @@ package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
+import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.recovery.FenceRecovery;
@@ -15,6 +16,8 @@ import io.fencegate.verification.simulator.disk.DiskListener;
 import io.fencegate.verification.simulator.disk.JournalWriter;
 import io.fencegate.verification.simulator.disk.ProcessDiedException;
 import io.fencegate.verification.simulator.disk.SimulatedDisk;
+import io.fencegate.verification.simulator.fetch.FetchRequest;
+import io.fencegate.verification.simulator.fetch.FetchSource;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Agenda;
 import io.fencegate.verification.simulator.world.Chance;
@@ -161,7 +164,9 @@ public final class SimulatedGateway extends Actor {
         final RulesContext parts = new RulesContext(
                 fences, sealer, journal, journal, settings.disk().isSyncedFirst());
         frontEnd.serve(
-                new ServingRules(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()), clockNs());
+                new ServingRules(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()),
+                new Hosting(),
+                clockNs());
         isServing = true;
         wake(0);
     }
@@ -194,7 +199,11 @@ public final class SimulatedGateway extends Actor {
     protected void turn() {
         Object message = take();
         while (message != null) {
-            frontEnd.onRequest((Request) message, clockNs());
+            if (message instanceof FetchRequest fetch) {
+                frontEnd.onFetch(fetch, clockNs());
+            } else {
+                frontEnd.onRequest((Request) message, clockNs());
+            }
             message = take();
         }
         try {
@@ -239,7 +248,7 @@ public final class SimulatedGateway extends Actor {
     }
 
     /** What the front end needs from this process. */
-    private final class Hosting implements FrontEnd.Host {
+    private final class Hosting implements FrontEnd.Host, FetchSource {
         @Override
         public long journalId() {
             return disk.journalId();
@@ -248,6 +257,16 @@ public final class SimulatedGateway extends Actor {
         @Override
         public long generation() {
             return journal.generation();
+        }
+
+        @Override
+        public long durablePosition() {
+            return settings.disk().isSyncedFirst() ? journal.syncedPosition() : journal.position();
+        }
+
+        @Override
+        public void read(final long after, final long last, final RecordHandler handler) {
+            journal.read(after, last, handler);
         }
 
         @Override
@@ -316,6 +335,19 @@ public final class SimulatedGateway extends Actor {
                     .sequence(sequence)
                     .crc(crc)
                     .record(generation, position));
+        }
+
+        @Override
+        public void onTrimmed(final int handle, final long token, final long offsetBefore) {
+            history.add(event(EventKind.TRIMMED)
+                    .resource(nameOf(handle))
+                    .token(token)
+                    .offset(offsetBefore));
+        }
+
+        @Override
+        public void onBatchTorn() {
+            tally.count(FaultKind.BATCH_TORN);
         }
 
         @Override

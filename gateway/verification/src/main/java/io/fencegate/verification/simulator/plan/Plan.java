@@ -70,6 +70,7 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
                 endNs,
                 stimuli);
         addLosses(new Chance(seed).of("directory"), endNs, stimuli);
+        LogPlans.add(seed, false, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
     }
@@ -119,6 +120,17 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
     /** The same world, with less done to it. @param fewer stimuli @return a plan of the same seed */
     public Plan with(final List<Stimulus> fewer) {
         return new Plan(seed, settings, List.copyOf(fewer));
+    }
+
+    /** {@return whether a stimulus of this kind is planned} */
+    public boolean has(final StimulusKind kind) {
+        return stimuli.stream().anyMatch(stimulus -> stimulus.kind() == kind);
+    }
+
+    /** {@return whether the clients use resources as logs; otherwise they act like those of earlier releases} */
+    public boolean hasLogs() {
+        return EnumSet.range(StimulusKind.APPEND, StimulusKind.UPGRADE_MEMBERS).stream()
+                .anyMatch(this::has);
     }
 
     /** When the last stimulus is over. @return in nanoseconds */

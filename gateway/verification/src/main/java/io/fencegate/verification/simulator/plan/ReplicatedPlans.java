@@ -46,6 +46,7 @@ public final class ReplicatedPlans {
         for (int i = chance.below(3); i > 0; i--) {
             addFailover(chance.between(2 * SECOND_NS, endNs), chance, stimuli);
         }
+        LogPlans.add(seed, true, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
     }

@@ -88,7 +88,26 @@ public enum StimulusKind {
     /** The leader loses its session with the log. */
     LOSE_LOG_SESSION(false, 0),
     /** The disk of one member, or of all, fills up. */
-    FILL_DISK(false, 0);
+    FILL_DISK(false, 0),
+
+    // Only LogPlans draws the following kinds.
+
+    /** The holders of a resource append a batch. */
+    APPEND(false, 0),
+    /** They append a batch that needs several entries of a replicated log. */
+    APPEND_LONG(false, 0),
+    /** They trim it. */
+    TRIM(false, 0),
+    /** They write a snapshot of it. */
+    SNAPSHOT_LOG(false, 0),
+    /** They delete it. */
+    DELETE(false, 0),
+    /** A client follows a resource as a standby. */
+    FOLLOW(false, 0),
+    /** A client reads a resource from some offset. */
+    READ_FROM(false, 0),
+    /** The members, which have started with a journal that is not numbered, all report that they know offsets. */
+    UPGRADE_MEMBERS(false, 0);
 
     private final boolean isFault;
     private final int weight;

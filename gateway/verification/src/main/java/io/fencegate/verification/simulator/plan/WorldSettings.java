@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.plan;
 
 import io.fencegate.client.session.CallTimes;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
@@ -113,7 +114,7 @@ public record WorldSettings(
                 chance.once(15) ? chance.between(5, 60) : Long.MAX_VALUE / 4);
         return new GatewaySettings(
                 chance.once(10) ? 1 : 16,
-                1024,
+                WireLimits.PAYLOAD_LENGTH_MAX,
                 new SessionLimits(
                         chance.once(10) ? 3 : 64,
                         (int) chance.between(2, 64),

@@ -7,6 +7,8 @@ import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.world.Agenda;
+import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.world.FaultTally;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,11 +24,13 @@ final class AcknowledgedRecords {
     private final Map<Integer, String> names = new HashMap<>();
     private final Agenda agenda;
     private final History history;
+    private final FaultTally tally;
     private long position = SimulatedJournal.START.position();
 
-    AcknowledgedRecords(final Agenda agenda, final History history) {
+    AcknowledgedRecords(final Agenda agenda, final History history, final FaultTally tally) {
         this.agenda = agenda;
         this.history = history;
+        this.tally = tally;
     }
 
     void onAcknowledged(final SimulatedJournal journal, final long acknowledged) {
@@ -57,6 +61,12 @@ final class AcknowledgedRecords {
             history.add(event(EventKind.APPENDED, record)
                     .sequence(record.sequence())
                     .crc(record.payloadCrc()));
+        } else if (record.kind() == RecordView.Kind.RESOURCE_TRIMMED) {
+            history.add(event(EventKind.TRIMMED, record).offset(record.offsetTrimmed()));
+        } else if (record.kind() == RecordView.Kind.OFFSETS_ASSIGNED && !record.isNumbering()) {
+            tally.count(FaultKind.OFFSETS_ASSIGNED);
+            history.add(event(EventKind.OFFSETS_ASSIGNED, record).offset(record.offsetNext()));
+            history.add(event(EventKind.TRIMMED, record).offset(record.offsetTrimmed()));
         }
     }
 

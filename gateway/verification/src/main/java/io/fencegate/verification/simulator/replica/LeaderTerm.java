@@ -26,6 +26,7 @@ final class LeaderTerm {
         final int members = context.settings().members();
         tracker = new QuorumTracker(memberId, members);
         tracker.onTerm(term);
+        tracker.onUpgraded(memberId, true);
         reported = new int[members];
         reportedInTerm = new int[members];
         heardNs = new long[members];

@@ -7,11 +7,15 @@ import io.fencegate.verification.simulator.disk.ProcessDiedException;
 
 /** What outlives a member's process: its Raft directory, its journal, and the faults of their disk. One thread. */
 final class MemberDisk implements ReplicaJournal {
+    private static final int INCOMPLETE_HISTORY_PERCENT = 70;
+
     private final MemberContext context;
     private RaftLog log = new RaftLog();
     private SimulatedJournal journal = new SimulatedJournal();
     private boolean isLogRejected;
     private boolean isJournalRejected;
+    private boolean isNumberedAtStart = true;
+    private boolean isUpgraded = true;
     private long fullFromNs;
     private long lowUntilNs;
     private int appendsToLive = Integer.MAX_VALUE;
@@ -62,6 +66,28 @@ final class MemberDisk implements ReplicaJournal {
     void forgetRejections() {
         isLogRejected = false;
         isJournalRejected = false;
+    }
+
+    /** Whether the cluster was created by a release that has offsets. */
+    boolean isNumberedAtStart() {
+        return isNumberedAtStart;
+    }
+
+    boolean isUpgraded() {
+        return isUpgraded;
+    }
+
+    void startUnnumbered() {
+        isNumberedAtStart = false;
+        isUpgraded = false;
+    }
+
+    /** Most members have lost the start of their history to retention by the time that they count offsets. */
+    void upgrade() {
+        isUpgraded = true;
+        if (journal != null && context.chance().once(INCOMPLETE_HISTORY_PERCENT)) {
+            journal.startHistoryAt(context.chance().between(SimulatedJournal.START.position(), journal.position()));
+        }
     }
 
     /** Makes the disk low on space from now on, and full after a delay. */

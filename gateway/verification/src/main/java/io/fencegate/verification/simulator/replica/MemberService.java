@@ -7,11 +7,14 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.log.LeaderMemory;
 import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.ReplicaSnapshot;
+import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.verification.simulator.gateway.FrontEnd;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
 import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -23,6 +26,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class MemberService implements AutoCloseable {
     private static final int NAME_BYTES_MAX = 4096;
+
+    /** A longer entry may use up the log's window, so that a fault can come between the entries of an atomic batch. */
+    private static final int LONG_ENTRY_LENGTH = 40_000;
+
+    private static final int LONG_ENTRY_STALL_PERCENT = 80;
+    private static final long LONG_ENTRY_STALL_MAX_NS = 400_000_000L;
 
     private final MemberContext context;
     private final MemberDisk disk;
@@ -71,8 +80,10 @@ final class MemberService implements AutoCloseable {
         final ReplicaSnapshot snapshot = snapshotOf(disk.log());
         applied = disk.log().newestSnapshot().position();
         writerSession = snapshot.writerSession();
-        state = new ReplicaState(fences, disk, disk.journal().recover(fences, sealer.hasKey()), sealer.hasKey());
-        state.restore(snapshot.point());
+        fences.isNumbered(disk.isNumberedAtStart());
+        final LogPoint end = disk.journal().recover(fences, sealer.hasKey(), context.tally());
+        state = new ReplicaState(fences, disk, end, sealer.hasKey());
+        snapshot.restore(state);
     }
 
     /** Applies what is committed, follows elections, and takes confirmations. */
@@ -102,7 +113,7 @@ final class MemberService implements AutoCloseable {
             context.acknowledged().onAcknowledged(disk.journal(), leadership.acknowledgedPosition());
             if (!isServing && leadership.acknowledgedBarrier() > 0) {
                 isServing = true;
-                frontEnd.serve(leadership.rules(), nowNs);
+                frontEnd.serve(leadership.rules(), new LeaderJournal(leadership, disk), nowNs);
             }
         }
     }
@@ -110,6 +121,9 @@ final class MemberService implements AutoCloseable {
     /** Sends what was decided to the log. Returns whether the log applied back pressure. */
     boolean afterRequests() {
         isBackPressured = false;
+        if (isServing && disk.isUpgraded() && quorum.areAllUpgraded()) {
+            leadership.assignOffsets();
+        }
         if (leadership != null) {
             leadership.flush(this::tryAppend);
         }
@@ -147,6 +161,13 @@ final class MemberService implements AutoCloseable {
         return leadership != null && leadership.acknowledgedPosition() == state.position();
     }
 
+    /** The next offset of each handle, or null while the offsets are provisional. */
+    List<Long> offsets() {
+        return fences.isNumbered()
+                ? IntStream.range(0, fences.size()).mapToObj(fences::offsetNext).toList()
+                : null;
+    }
+
     String nameOf(final int handle) {
         final UnsafeBuffer name = new UnsafeBuffer(new byte[WireLimits.NAME_LENGTH_MAX]);
         return name.getStringWithoutLengthUtf8(0, memory.fences().copyName(handle, name, 0));
@@ -179,16 +200,27 @@ final class MemberService implements AutoCloseable {
     private void apply(final RaftEntry entry) {
         if (entry.kind() == RaftEntry.Kind.SESSION_OPEN) {
             writerSession = entry.session();
+            countIfInBatch(FaultKind.BATCH_ABANDONED);
         } else if (entry.kind() == RaftEntry.Kind.SNAPSHOT) {
             disk.journal().sync();
-            disk.log().addSnapshot(applied, new ReplicaSnapshot(state.logged(), writerSession).encode());
+            disk.log()
+                    .addSnapshot(
+                            applied, ReplicaSnapshot.of(state, writerSession).encode());
+            countIfInBatch(FaultKind.SNAPSHOT_IN_BATCH);
         } else if (entry.session() == writerSession) {
             final long barrier =
                     ThreadBuffers.get().log().apply(state, new UnsafeBuffer(entry.bytes()), 0, entry.bytes().length);
             appliedTerm = entry.term();
+            countIfInBatch(FaultKind.BATCH_SPANS_ENTRIES);
             if (leadership != null && writerSession == ownSession) {
                 leadership.onApplied(applied, barrier);
             }
+        }
+    }
+
+    private void countIfInBatch(final FaultKind situation) {
+        if (state.partialBatch().capacity() > 0) {
+            context.tally().count(situation);
         }
     }
 
@@ -202,6 +234,9 @@ final class MemberService implements AutoCloseable {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         consensus.append(RaftEntry.Kind.BATCH, ownSession, bytes);
+        if (length > LONG_ENTRY_LENGTH && context.chance().once(LONG_ENTRY_STALL_PERCENT)) {
+            stallLog(context.chance().between(1, LONG_ENTRY_STALL_MAX_NS));
+        }
         return true;
     }
 }

@@ -37,7 +37,7 @@ public final class ReplicaCluster {
             final History history) {
         final MemberLinks links = new MemberLinks(agenda, network, chance, tally, members);
         context = new MemberContext(
-                agenda, settings, gateway, links, chance, tally, new AcknowledgedRecords(agenda, history));
+                agenda, settings, gateway, links, chance, tally, new AcknowledgedRecords(agenda, history, tally));
         for (int id = 0; id < settings.members(); id++) {
             members.add(new SimulatedMember(context, id, members));
         }
@@ -99,7 +99,7 @@ public final class ReplicaCluster {
         return intact >= context.settings().majority();
     }
 
-    /** {@return why the members are not all up with one leader and equal journals, or null if they are} */
+    /** {@return why the members are not all up with one leader, equal journals and final offsets, or null if they are} */
     public String disagreement() {
         final SimulatedMember leader = newestLeader();
         if (!leader.hasAcknowledgedAll()) {
@@ -115,6 +115,10 @@ public final class ReplicaCluster {
             if (!journal.digest().equals(digest)) {
                 return "a member's journal has another digest than the leader's: member=" + member.id() + " position="
                         + journal.position() + " positionOfLeader=" + expected.position();
+            }
+            if (member.offsets() == null || !member.offsets().equals(leader.offsets())) {
+                return "a member has not adopted the leader's offsets: member=" + member.id() + " offsets="
+                        + member.offsets() + " offsetsOfLeader=" + leader.offsets();
             }
         }
         return null;

@@ -206,6 +206,7 @@ final class SimulatedConsensus {
     private void onReport(final MemberMessage.Report report, final long nowNs) {
         if (state == State.LEADER) {
             leaderTerm.onPosition(report.sender(), report.logTerm(), report.logEnd(), nowNs);
+            leaderTerm.tracker().onUpgraded(report.sender(), true);
             leaderTerm
                     .tracker()
                     .onConfirmation(

@@ -8,9 +8,12 @@ import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.ReplicaJournal;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.world.FaultTally;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,7 +26,14 @@ final class SimulatedJournal {
     static final LogPoint START = new LogPoint(0x6A6F_7572_6E61_6CL, 1, 0x5EED);
 
     private final List<byte[]> records = new ArrayList<>();
+
+    /** The indexes of the records whose batch continues. */
+    private final BitSet continued = new BitSet();
+
     private int synced;
+
+    /** The records up to here do not count towards provisional offsets. */
+    private long historyStart = START.position();
 
     long position() {
         return START.position() + records.size();
@@ -32,7 +42,21 @@ final class SimulatedJournal {
     void append(final RecordView record) {
         final byte[] bytes = new byte[record.encoded().capacity()];
         record.encoded().getBytes(0, bytes);
+        continued.set(records.size(), !record.isBatchEnd());
         records.add(bytes);
+    }
+
+    void startHistoryAt(final long position) {
+        historyStart = position;
+    }
+
+    /** Drops an incomplete batch at the end, as recovery does. Returns whether there was one. */
+    boolean dropTornBatch() {
+        final int whole = continued.previousClearBit(records.size() - 1) + 1;
+        final boolean isTorn = whole < records.size();
+        records.subList(whole, records.size()).clear();
+        synced = Math.min(synced, whole);
+        return isTorn;
     }
 
     void sync() {
@@ -56,6 +80,8 @@ final class SimulatedJournal {
     SimulatedJournal copy() {
         final SimulatedJournal copy = new SimulatedJournal();
         copy.records.addAll(records);
+        copy.continued.or(continued);
+        copy.historyStart = historyStart;
         copy.sync();
         return copy;
     }
@@ -73,7 +99,7 @@ final class SimulatedJournal {
     }
 
     /** Rebuilds a fence table from all records, and returns the journal's end. */
-    LogPoint recover(final OffHeapFenceTable fences, final boolean hasKey) {
+    LogPoint recover(final OffHeapFenceTable fences, final boolean hasKey, final FaultTally tally) {
         final ReplicaJournal stored = new ReplicaJournal() {
             @Override
             public long generation() {
@@ -87,7 +113,17 @@ final class SimulatedJournal {
         };
         final ReplicaState state = new ReplicaState(fences, stored, START, hasKey);
         state.restore(START);
-        read(START.position(), position(), state::onRecord);
+        historyStart = Math.min(historyStart, position());
+        read(START.position(), historyStart, state::onRecord);
+        for (int handle = 0; handle < fences.size(); handle++) {
+            if (fences.hasRecord(handle)) {
+                // What the migration assumes of a record whose predecessors may be gone.
+                final long offset = Math.max(1, fences.lastSequence(handle) - 1);
+                fences.assignOffsets(handle, offset, offset + 1);
+                tally.count(FaultKind.PROVISIONAL_OFFSETS);
+            }
+        }
+        read(historyStart, position(), state::onRecord);
         return state.end();
     }
 

@@ -6,6 +6,7 @@ import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.verification.simulator.disk.ProcessDiedException;
+import io.fencegate.verification.simulator.fetch.FetchRequest;
 import io.fencegate.verification.simulator.gateway.FrontEnd;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.world.Actor;
@@ -68,7 +69,24 @@ public final class SimulatedMember extends Actor {
     public void losePower() {
         if (disk.journal() != null && disk.journal().losePower(context.chance())) {
             context.tally().count(FaultKind.JOURNAL_TAIL_LOST);
+            dropTornBatch();
         }
+    }
+
+    private void dropTornBatch() {
+        if (disk.journal() != null && disk.journal().dropTornBatch()) {
+            context.tally().count(FaultKind.BATCH_TORN);
+        }
+    }
+
+    /** Makes this member one of a release without offsets. Call it before the first start. */
+    public void startUnnumbered() {
+        disk.startUnnumbered();
+    }
+
+    /** Installs the release that has offsets. The process must be down. */
+    public void upgrade() {
+        disk.upgrade();
     }
 
     /** Deletes the log and the journal. The process must be down. */
@@ -142,6 +160,11 @@ public final class SimulatedMember extends Actor {
         return isLeader() && service.hasAcknowledgedAll();
     }
 
+    /** The next offset of each handle, or null while the offsets are provisional. */
+    List<Long> offsets() {
+        return service.offsets();
+    }
+
     int committed() {
         return consensus.committed();
     }
@@ -170,6 +193,7 @@ public final class SimulatedMember extends Actor {
     protected void onKilled() {
         frontEnd.onKilled();
         disk.forgetRejections();
+        dropTornBatch();
         if (isOpen()) {
             service.close();
         }
@@ -216,6 +240,8 @@ public final class SimulatedMember extends Actor {
         for (Object message = take(); message != null; message = take()) {
             if (message instanceof Request request) {
                 frontEnd.onRequest(request, clockNs());
+            } else if (message instanceof FetchRequest fetch) {
+                frontEnd.onFetch(fetch, clockNs());
             } else if (isOpen()) {
                 final SimulatedConsensus.Next next = consensus.onMessage((MemberMessage) message, clockNs());
                 if (next == SimulatedConsensus.Next.RESTART) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description = {
             "Check safety and liveness in a deterministic simulation.",
             "Runs the production state machines under injected faults, once per seed, and checks"
-                    + " properties S1 to S6, L1 and L2. A violation is reported with its seed, a minimised"
+                    + " properties S1 to S9, L1 and L2. A violation is reported with its seed, a minimised"
                     + " list of steps and a timeline."
         },
         footer = {

@@ -69,6 +69,22 @@ public enum FaultKind {
     KEY_RETIRED("key of the seals retired"),
     /** An operator sets a limit of the sequencer. */
     LIMIT_SET("limit of the sequencer set"),
+    /** A batch is sent in several messages. */
+    BATCH_IN_PARTS("batch sent in parts"),
+    /** A journal ends inside a batch after a kill or a loss of power. */
+    BATCH_TORN("batch torn in a journal"),
+    /** A conditional append finds another offset. */
+    CONDITION_FAILED("condition failed"),
+    /** A holder deletes its resource. */
+    RESOURCE_DELETED("resource deleted"),
+    /** A reader that has delivered records loses its connection. */
+    READER_RECONNECTED("reader reconnected"),
+    /** A reader loads a snapshot, because its next record was trimmed. */
+    READER_OVERTAKEN("reader loaded a snapshot"),
+    /** A reader is refused trimmed records. */
+    READER_TRIMMED("reader refused after a trim"),
+    /** A reader finds that its records were lost or deleted. */
+    READER_HISTORY_CHANGED("reader's history changed"),
     /** A client that has lost its lease goes on as if it had it. */
     ZOMBIE_WROTE("zombie wrote on"),
     /** A member of a replicated gateway wins an election. */
@@ -114,7 +130,17 @@ public enum FaultKind {
     /** A member copies the leader's snapshot and log. */
     LOG_COPIED("log copied"),
     /** A member copies a peer's journal. */
-    JOURNAL_COPIED("journal copied");
+    JOURNAL_COPIED("journal copied"),
+    /** A log entry ends inside an atomic batch. */
+    BATCH_SPANS_ENTRIES("batch spans log entries"),
+    /** The log continues without the rest of an atomic batch. */
+    BATCH_ABANDONED("batch abandoned by a leader"),
+    /** A member takes a snapshot while it holds a part of an atomic batch. */
+    SNAPSHOT_IN_BATCH("snapshot inside a batch"),
+    /** A member counts a resource's records from an incomplete history. */
+    PROVISIONAL_OFFSETS("provisional offsets differ"),
+    /** A leader's offsets for a resource are acknowledged. */
+    OFFSETS_ASSIGNED("offsets assigned");
 
     private final String text;
 

@@ -1,0 +1,200 @@
+package io.fencegate.verification.simulator.client;
+
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.LogPosition;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.codecs.FetchModes;
+import io.fencegate.codecs.RecordFlags;
+import io.fencegate.core.grant.PayloadCrc;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.EventBuilder;
+import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.history.Words;
+import io.fencegate.verification.simulator.fetch.FetchReply;
+import io.fencegate.verification.simulator.fetch.FetchRequest;
+import io.fencegate.verification.simulator.world.Actor;
+import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads one resource with the shipped {@link FetchCursor}, and writes what it delivers into the history. It moves to the
+ * next gateway process when a fetch is refused or gets no response.
+ *
+ * <p>One thread.
+ */
+final class SimulatedReader {
+    private static final int RESPONSE_COUNT_MAX = 12;
+
+    private final PayloadCrc crc = new PayloadCrc();
+    private final ClientWorld world;
+    private final Actor client;
+    private final String resource;
+    private final long number;
+    private final Chance chance;
+    private FetchCursor.Snapshots snapshots;
+
+    /** Null unless it is reading. */
+    private FetchCursor cursor;
+
+    /** Where a later cursor continues; null if the state is unusable. */
+    private LogPosition applied;
+
+    private FetchRequest inFlight;
+    private long dueNs;
+    private int member;
+
+    SimulatedReader(
+            final ClientWorld world,
+            final Actor client,
+            final String resource,
+            final long number,
+            final Chance chance) {
+        this.world = world;
+        this.client = client;
+        this.resource = resource;
+        this.number = number;
+        this.chance = chance;
+    }
+
+    /** Reads from an offset, which may be a special one, without a state. */
+    void read(final long offset, final boolean isFollowing) {
+        snapshots = FetchCursor.Snapshots.DELIVER;
+        restartAt(offset);
+        resume(isFollowing);
+    }
+
+    /** Builds a state as a standby does, from where it is or else from the start. */
+    void catchUp(final boolean isFollowing) {
+        snapshots = FetchCursor.Snapshots.LOAD;
+        if (applied == null) {
+            restartAt(0);
+        }
+        resume(isFollowing);
+    }
+
+    boolean isReading() {
+        return cursor != null;
+    }
+
+    /** Reports a take-over, if the state ends where the writer's open found the resource. */
+    void takeOverAt(final ResourceTail tail, final long token) {
+        if (applied != null && tail != null && isAt(tail)) {
+            world.history().add(event(EventKind.TAKEN_OVER).token(token));
+        }
+    }
+
+    private boolean isAt(final ResourceTail tail) {
+        return applied.offset() == tail.offsetNext()
+                && applied.generationLast() == tail.lastGeneration()
+                && applied.positionLast() == tail.lastPosition();
+    }
+
+    void poll(final long nowNs) {
+        if (cursor == null || nowNs < dueNs) {
+            return;
+        }
+        if (inFlight != null) {
+            reconnect();
+        }
+        if (cursor.wantsFetch()) {
+            final Actor gateway = world.gateways().get(member);
+            inFlight = FetchRequest.of(
+                    world.network().stream(gateway, client), resource, cursor, 1 + chance.below(RESPONSE_COUNT_MAX));
+            world.network().stream(client, gateway).send(inFlight);
+            cursor.onSent();
+            dueNs = nowNs
+                    + TimeUnit.MILLISECONDS.toNanos(inFlight.waitMs())
+                    + world.times().attemptTimeoutNs();
+        }
+    }
+
+    void onReply(final FetchReply reply, final long nowNs) {
+        if (reply.request() != inFlight) {
+            return;
+        }
+        inFlight = null;
+        dueNs = nowNs;
+        if (!cursor.onResponse(reply.decode())) {
+            reconnect();
+            dueNs += member == 0 ? world.times().attemptTimeoutNs() : 0;
+        }
+        while (cursor.records().next()) {
+            deliver(cursor.records());
+        }
+        if (cursor.isEnded()) {
+            onEnded();
+        }
+    }
+
+    private void restartAt(final long offset) {
+        applied = LogPosition.at(offset);
+        world.history().add(event(EventKind.READER_STARTED).offset(Math.max(offset, Event.NO_OFFSET)));
+    }
+
+    private void resume(final boolean isFollowing) {
+        cursor = new FetchCursor(applied, isFollowing, snapshots);
+        inFlight = null;
+        dueNs = 0;
+    }
+
+    private void reconnect() {
+        if (applied.positionLast() != 0) {
+            world.tally().count(FaultKind.READER_RECONNECTED);
+        }
+        inFlight = null;
+        member = (member + 1) % world.gateways().size();
+        cursor.onConnectionLost();
+    }
+
+    private void deliver(final RecordQueue record) {
+        final boolean isLoaded = record.has(RecordQueue.LOAD);
+        if (isLoaded && record.has(RecordFlags.CHUNK_FIRST)) {
+            world.tally().count(FaultKind.READER_OVERTAKEN);
+            restartAt(record.offset());
+        }
+        world.history()
+                .add(event(EventKind.DELIVERED)
+                        .offset(record.offset())
+                        .token(record.token())
+                        .sequence(record.sequence())
+                        .crc(crc.compute(record.buffer(), record.payloadOffset(), record.payloadLength()))
+                        .record(record.generation(), record.position()));
+        final boolean isLoading = isLoaded && !record.has(RecordFlags.CHUNK_LAST);
+        applied = isLoading ? LogPosition.at(FetchModes.OFFSET_FIRST) : record.positionAfter();
+    }
+
+    private void onEnded() {
+        final FetchCursor ended = cursor;
+        final Verdict failure = ended.failure();
+        cursor = null;
+        if (failure == null) {
+            return;
+        }
+        applied = null;
+        final EventBuilder refusal = event(EventKind.READER_REFUSED).word(failure);
+        switch (failure) {
+            case TRIMMED -> {
+                world.tally().count(FaultKind.READER_TRIMMED);
+                refusal.offset(ended.offsetFirst());
+                if (snapshots == FetchCursor.Snapshots.LOAD) {
+                    refusal.word(Words.NO_SNAPSHOT);
+                }
+            }
+            case HISTORY_CHANGED -> world.tally().count(FaultKind.READER_HISTORY_CHANGED);
+            case OFFSET_MISMATCH, UNSUPPORTED -> {
+                // The reader has asked too early.
+            }
+            default ->
+                throw new IllegalStateException(
+                        "a reader has failed: resource=" + resource + " " + failure + " " + ended.failedCheck());
+        }
+        world.history().add(refusal);
+    }
+
+    private EventBuilder event(final EventKind kind) {
+        return Event.at(world.agenda().nowNs(), client.name(), kind).op(number).resource(resource);
+    }
+}
