@@ -125,9 +125,11 @@ final class ScriptedReplays implements AutoCloseable {
         if (toSend == null) {
             image.poll(
                     (buffer, offset, length, ignored) -> {
-                        replay.wrapAndApplyHeader(buffer, offset, header);
-                        asked.add(replay.position());
-                        followed.add(replay.following() != 0);
+                        if (header.wrap(buffer, offset).templateId() == ReplayDecoder.TEMPLATE_ID) {
+                            replay.wrapAndApplyHeader(buffer, offset, header);
+                            asked.add(replay.position());
+                            followed.add(replay.following() != 0);
+                        }
                         toSend = new ArrayDeque<>(script.remove());
                     },
                     1);
