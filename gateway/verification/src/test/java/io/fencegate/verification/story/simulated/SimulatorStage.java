@@ -355,7 +355,8 @@ final class SimulatorStage implements Stage {
                 handles.getOrDefault(call.resource(), HANDLE_NEVER_GIVEN),
                 call.sequence(),
                 call.crcSent(payloadCrc),
-                payload);
+                payload,
+                null);
     }
 
     private Told send(final SimulatedPerson person, final Request request, final Call call) {
