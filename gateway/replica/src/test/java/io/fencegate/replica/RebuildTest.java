@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -58,6 +59,37 @@ class RebuildTest {
     void stopCluster() {
         client.close();
         cluster.close();
+    }
+
+    /** A batch is as long as the log between two snapshots, so these tend to lie inside one. */
+    @Test
+    void theLargestBatchesSurviveSnapshotsTheLeadersDiskAndARestartOfAll() {
+        writeBatches(4);
+        final int leader = cluster.leader();
+        final CompletableFuture<Void> batches = CompletableFuture.runAsync(() -> writeBatches(8));
+        final long position = cluster.member(leader).position();
+        cluster.await("a batch", () -> cluster.member(leader).position() > position || batches.isDone());
+        cluster.wipe(leader);
+        batches.join();
+        cluster.start(leader);
+        cluster.awaitReady();
+        cluster.stopAll();
+        cluster.startAll();
+        writeBatches(1);
+        writer.trim(written);
+
+        assertEquals(written - 1, client.read("orders").offset());
+        assertEquals(numbers(written), cluster.finish());
+    }
+
+    private void writeBatches(final int count) {
+        for (int i = 0; i < count; i++) {
+            final List<byte[]> batch = IntStream.rangeClosed(written + 1, written + MEBIBYTE / LENGTH)
+                    .mapToObj(number -> Writes.payload(number, LENGTH))
+                    .toList();
+            assertEquals(written, writer.writeAtomicIfNext(written, batch).get(0).offset());
+            written += batch.size();
+        }
     }
 
     @Test

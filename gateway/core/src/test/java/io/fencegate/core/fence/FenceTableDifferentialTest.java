@@ -139,7 +139,8 @@ final class FenceTableDifferentialTest {
         final Object verdict = both(handle, t -> t.checkWrite(session, write, room));
         verdictsOfWrites.add((Verdict) verdict);
         if (verdict == ACCEPTED && random.nextInt(20) != 0) {
-            record.set(random.nextInt(5), step, random.nextLong());
+            record.set(
+                    random.nextInt(5), step, random.nextInt(10) == 0 ? RecordRef.DELETION_LOCATOR : random.nextLong());
             both(handle, t -> run(() -> t.accepted(handle, token, sequence, crc, record)));
         }
     }
@@ -202,6 +203,7 @@ final class FenceTableDifferentialTest {
                 + " owner=" + table.owner(handle) + " sequenceLast=" + table.sequenceLast(handle) + " runningCrc="
                 + table.runningCrc(handle) + " lastToken=" + table.lastToken(handle) + " lastSequence="
                 + table.lastSequence(handle) + " lastPayloadCrc=" + table.lastPayloadCrc(handle) + " generation="
-                + record.generation() + " position=" + record.position() + " locator=" + record.locator();
+                + record.generation() + " position=" + record.position() + " locator=" + record.locator()
+                + " offsetNext=" + table.offsetNext(handle);
     }
 }

@@ -31,6 +31,7 @@ final class MapFenceTable implements FenceTable {
         private long lastPosition;
         private long lastLocator;
         private long refusals;
+        private long offsetNext;
 
         private Resource(final int handle, final byte[] name) {
             this.handle = handle;
@@ -243,6 +244,7 @@ final class MapFenceTable implements FenceTable {
             throw new IllegalStateException("not next");
         }
         resource.sequence = sequence;
+        resource.offsetNext = record.isDeletion() ? 0 : resource.offsetNext + 1;
         resource.lastToken = token;
         resource.lastSequence = sequence;
         resource.lastPayloadCrc = payloadCrc;
@@ -296,6 +298,11 @@ final class MapFenceTable implements FenceTable {
     @Override
     public long sequenceLast(final int handle) {
         return resource(handle).sequence;
+    }
+
+    @Override
+    public long offsetNext(final int handle) {
+        return resource(handle).offsetNext;
     }
 
     @Override

@@ -135,6 +135,30 @@ final class OffHeapFenceTableTest extends FenceTableContract {
         assertThrows(IllegalArgumentException.class, () -> new OffHeapFenceTable(1, 64, 0, SEED));
     }
 
+    @Test
+    void offsetsOfAnySizeSurviveARaiseAndACopyAndRestartAtADeletion() {
+        final RecordRef record = new RecordRef();
+        for (final long count : new long[] {3, Integer.MAX_VALUE, 1L << 31, 1L << 32, 1L << 62}) {
+            try (OffHeapFenceTable table = new OffHeapFenceTable(2, 64, 64, SEED);
+                    OffHeapFenceTable copy = table.newEmptyCopy()) {
+                table.restore(request("a", 5), 5, count, 0, 0, record.set(Integer.MAX_VALUE, 1, 1));
+                table.assignOffsets(0, 0, count);
+                copy.copyFrom(table);
+                copy.accepted(0, 5, count + 1, 0, record.set(1, 2, RecordRef.DELETION_LOCATOR));
+                assertEquals(0, copy.offsetNext(0));
+                copy.accepted(0, 5, count + 2, 0, record.set(1, 3, 3));
+                assertEquals(1, copy.offsetNext(0));
+
+                table.raise(request("a", 6));
+                copy.copyFrom(table);
+                copy.lastRecord(0, record);
+                assertEquals(Integer.MAX_VALUE, record.generation());
+                copy.accepted(0, 6, 1, 0, record.set(1, 2, 2));
+                assertEquals(count + 1, copy.offsetNext(0));
+            }
+        }
+    }
+
     private OpenRequest request(final String name, final long token) {
         final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         return request.name(new UnsafeBuffer(bytes), 0, bytes.length).grant(token, 7, 0);

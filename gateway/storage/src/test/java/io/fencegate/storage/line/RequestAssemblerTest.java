@@ -6,6 +6,8 @@ import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.codecs.wire.AppendEncoder;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
@@ -16,6 +18,7 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,6 +34,7 @@ class RequestAssemblerTest {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[MESSAGE_LENGTH_MAX]);
     private final UnsafeBuffer part = new UnsafeBuffer(new byte[MESSAGE_LENGTH_MAX]);
     private final List<String> heard = new ArrayList<>();
+    private boolean takesAppends;
 
     /** Two parts come to a length below 0 where an int is all that counts them, four to 0, and five to that of one. */
     @ParameterizedTest
@@ -78,6 +82,25 @@ class RequestAssemblerTest {
         assertEquals(List.of("onWrite", "onKeepAlive"), heard);
     }
 
+    @Test
+    void anAppendThatHasToWaitIsDecodedAgainWholeOrInFragmentsAndALongOneEndsThePoll() {
+        final RequestAssembler assembler = assembler(write -> {});
+        final AppendEncoder append = new AppendEncoder()
+                .wrapAndApplyHeader(part, 0, new MessageHeaderEncoder())
+                .count(2)
+                .putRecords(new byte[AppendRecords.HEAD_LENGTH], 0, AppendRecords.HEAD_LENGTH);
+        final int length = append.limit();
+        assertEquals(Action.ABORT, assembler.onFragment(part, 0, length, header(FrameDescriptor.UNFRAGMENTED)));
+        assembler.onFragment(part, 0, length - 1, header(FrameDescriptor.BEGIN_FRAG_FLAG));
+        final Header end = header(FrameDescriptor.END_FRAG_FLAG);
+        assertEquals(Action.ABORT, assembler.onFragment(part, length - 1, 1, end));
+        takesAppends = true;
+        assertEquals(Action.CONTINUE, assembler.onFragment(part, length - 1, 1, end));
+        append.length(WireLimits.PAYLOAD_LENGTH_MAX);
+        assertEquals(Action.BREAK, assembler.onFragment(part, 0, length, header(FrameDescriptor.UNFRAGMENTED)));
+        assertEquals(Collections.nCopies(4, "onAppend"), heard);
+    }
+
     private RequestAssembler assembler(final Consumer<WriteRequest> writes) {
         final RequestHandler handler = (RequestHandler) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RequestHandler.class}, (proxy, method, arguments) -> {
@@ -85,7 +108,7 @@ class RequestAssemblerTest {
                     if (arguments.length > 1 && arguments[1] instanceof WriteRequest write) {
                         writes.accept(write);
                     }
-                    return null;
+                    return method.getReturnType() == boolean.class ? takesAppends : null;
                 });
         return new RequestAssembler(
                 new Session(SessionLimits.DEFAULT, 0), new RequestDecoder(handler), MESSAGE_LENGTH_MAX);

@@ -120,6 +120,7 @@ class EveryVerdictTest {
         meet(Verdict.CORRUPT_PAYLOAD, alice.reply());
         alice.sendWrite(0, T1, 2, new byte[WireFixture.PAYLOAD_LENGTH_MAX + 1]);
         meet(Verdict.TOO_LARGE, alice.reply());
+        meet(Verdict.OFFSET_MISMATCH, alice.trim(0, T1, 1, 2));
         meet(Verdict.FOUND, alice.read("orders"));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.sun.management.ThreadMXBean;
 import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.ReadByHandleEncoder;
@@ -19,7 +20,9 @@ import io.fencegate.storage.session.SessionLimits;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -37,6 +40,7 @@ class LineAllocationTest {
     private static final int OTHERS = IS_FULL ? 30_000 : 10_000;
     private static final int OTHERS_OVER_UDP = 3_000;
     private static final int WARM_UP = IS_FULL ? 100_000 : 25_000;
+    private static final int BATCHES = 50;
     private static final int ROUNDS = 30;
     private static final int NAMES = 5_000;
     private static final byte[] NAME = "orders/1".getBytes(StandardCharsets.UTF_8);
@@ -79,6 +83,26 @@ class LineAllocationTest {
         fixture.isUdp = true;
         launch();
         requestsOfEveryKindLeaveNoGarbage(OTHERS, OTHERS_OVER_UDP);
+    }
+
+    @Test
+    void norDoBatchesOfSeveralPartsOrTrims() throws Exception {
+        fixture = new WireFixture(directory);
+        launch();
+        final long line = lineThread();
+        final List<byte[]> batch = Collections.nCopies(WireLimits.BATCH_COUNT_MAX, PAYLOAD);
+        long garbage = -1;
+        for (int round = 0; round < ROUNDS && garbage != 0; round++) {
+            final long before = threads.getThreadAllocatedBytes(line);
+            for (int i = 0; i < BATCHES; i++) {
+                client.sendAppend(0, T1, sequence + 1, sequence, batch, batch.size() / 4);
+                sequence += batch.size();
+                assertEquals(Verdict.ACCEPTED, client.reply().verdict);
+                assertEquals(Verdict.ACCEPTED, client.trim(0, T1, sequence, sequence).verdict);
+            }
+            garbage = threads.getThreadAllocatedBytes(line) - before;
+        }
+        assertEquals(0, garbage, "bytes allocated by " + BATCHES + " batches and trims");
     }
 
     private void requestsOfEveryKindLeaveNoGarbage(final int writes, final int others) {

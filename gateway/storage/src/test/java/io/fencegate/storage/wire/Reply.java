@@ -1,15 +1,18 @@
 package io.fencegate.storage.wire;
 
 import io.fencegate.codecs.wire.LastRecordDecoder;
+import io.fencegate.codecs.wire.LastRecordWithOffsetDecoder;
 import io.fencegate.codecs.wire.LoginAcceptedDecoder;
 import io.fencegate.codecs.wire.LoginChallengeDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.OpenRefusedDecoder;
 import io.fencegate.codecs.wire.OpenedDecoder;
+import io.fencegate.codecs.wire.OpenedWithOffsetsDecoder;
 import io.fencegate.codecs.wire.ReplayBegunDecoder;
 import io.fencegate.codecs.wire.ReplayEndedDecoder;
 import io.fencegate.codecs.wire.ReplayedRecordDecoder;
 import io.fencegate.codecs.wire.RequestRefusedDecoder;
+import io.fencegate.codecs.wire.TrimmedDecoder;
 import io.fencegate.codecs.wire.WelcomeDecoder;
 import io.fencegate.codecs.wire.WriteAcceptedDecoder;
 import io.fencegate.codecs.wire.WriteRefusedDecoder;
@@ -101,7 +104,37 @@ final class Reply {
                 numbers.put("templateId", (long) request.templateId());
                 return new Reply("RequestRefused", Verdict.ofCode(request.verdict()), numbers, null);
             default:
-                return replay(header.templateId(), buffer, body, block, numbers);
+                return withOffset(header.templateId(), buffer, body, block, numbers);
+        }
+    }
+
+    private static Reply withOffset(
+            final int templateId,
+            final DirectBuffer buffer,
+            final int body,
+            final int block,
+            final Map<String, Long> numbers) {
+        switch (templateId) {
+            case OpenedWithOffsetsDecoder.TEMPLATE_ID:
+                final OpenedWithOffsetsDecoder opened = new OpenedWithOffsetsDecoder().wrap(buffer, body, block, 1);
+                numbers.put("sequenceLast", opened.sequenceLast());
+                numbers.put("lastPosition", opened.lastPosition());
+                numbers.put("offsetBase", opened.offsetBase());
+                numbers.put("runningCrc", opened.runningCrc());
+                return new Reply("OpenedWithOffsets", Verdict.OPENED, numbers, null);
+            case LastRecordWithOffsetDecoder.TEMPLATE_ID:
+                final LastRecordWithOffsetDecoder last = new LastRecordWithOffsetDecoder().wrap(buffer, body, block, 1);
+                numbers.put("offset", last.recordOffset());
+                final byte[] payload = new byte[last.payloadLength()];
+                last.getPayload(payload, 0, payload.length);
+                return new Reply("LastRecordWithOffset", Verdict.FOUND, numbers, payload);
+            case TrimmedDecoder.TEMPLATE_ID:
+                final TrimmedDecoder trimmed = new TrimmedDecoder().wrap(buffer, body, block, 1);
+                numbers.put("fenceToken", trimmed.fenceToken());
+                numbers.put("offsetNext", trimmed.offsetNext());
+                return new Reply("Trimmed", Verdict.ofCode(trimmed.verdict()), numbers, null);
+            default:
+                return replay(templateId, buffer, body, block, numbers);
         }
     }
 

@@ -6,6 +6,9 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.codecs.wire.AppendEncoder;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
 import io.fencegate.codecs.wire.IdentifyEncoder;
@@ -17,11 +20,14 @@ import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.ReadByHandleEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
+import io.fencegate.codecs.wire.TrimEncoder;
+import io.fencegate.codecs.wire.UseOffsetsEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -144,6 +150,66 @@ final class WireClient implements AutoCloseable {
                 .payloadCrc(payloadCrc & 0xFFFF_FFFFL)
                 .putPayload(payload, 0, payload.length);
         send(8 + write.encodedLength());
+    }
+
+    void sendUseOffsets() {
+        new UseOffsetsEncoder().wrapAndApplyHeader(buffer, 0, header);
+        send(8);
+    }
+
+    /** Sends a batch in as few parts as possible. */
+    void sendAppend(
+            final int handle,
+            final long token,
+            final long sequence,
+            final long offsetExpected,
+            final List<byte[]> payloads) {
+        sendAppend(handle, token, sequence, offsetExpected, payloads, payloads.size());
+    }
+
+    /** Sends a batch, and starts a new part at least after every {@code partCount} records. */
+    void sendAppend(
+            final int handle,
+            final long token,
+            final long sequence,
+            final long offsetExpected,
+            final List<byte[]> payloads,
+            final int partCount) {
+        final AppendEncoder append = new AppendEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(token)
+                .sequence(sequence)
+                .offsetExpected(offsetExpected)
+                .handle(handle)
+                .length(payloads.stream().mapToInt(payload -> payload.length).sum())
+                .count(payloads.size())
+                .flags((short) 0);
+        int index = 0;
+        while (index < payloads.size()) {
+            append.index(index);
+            int end = WireLimits.APPEND_FIXED_LENGTH;
+            do {
+                final UnsafeBuffer payload = new UnsafeBuffer(payloads.get(index++));
+                final int length = payload.capacity();
+                end = AppendRecords.put(buffer, end, crc.compute(payload, 0, length), payload, 0, length);
+            } while (index < payloads.size()
+                    && index % partCount != 0
+                    && end + AppendRecords.HEAD_LENGTH + payloads.get(index).length <= WireLimits.MESSAGE_LENGTH_MAX);
+            buffer.putInt(append.limit(), end - WireLimits.APPEND_FIXED_LENGTH);
+            send(end);
+        }
+    }
+
+    Reply trim(final int handle, final long token, final long sequence, final long offsetBefore) {
+        new TrimEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(++correlationId)
+                .token(token)
+                .sequence(sequence)
+                .offsetBefore(offsetBefore)
+                .handle(handle);
+        send(8 + TrimEncoder.BLOCK_LENGTH);
+        return reply();
     }
 
     Reply read(final String resource) {
