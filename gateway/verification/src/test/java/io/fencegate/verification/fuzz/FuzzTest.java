@@ -10,6 +10,7 @@ import io.fencegate.client.replay.ReplayAnswerFuzz;
 import io.fencegate.cluster.driver.IngressFuzz;
 import io.fencegate.cluster.membership.MemberStatusFuzz;
 import io.fencegate.storage.admission.LoginFuzz;
+import io.fencegate.storage.line.BatchFuzz;
 import io.fencegate.storage.line.RequestFuzz;
 import io.fencegate.storage.replay.ReplayRequestFuzz;
 import io.fencegate.testsupport.Jvm;
@@ -44,6 +45,8 @@ class FuzzTest {
 
     private static final Map<Class<?>, Consumer<byte[]>> TARGETS = Map.ofEntries(
             Map.entry(RequestFuzz.class, RequestFuzz::fuzzerTestOneInput),
+            Map.entry(BatchFuzz.class, BatchFuzz::fuzzerTestOneInput),
+            Map.entry(PackedListFuzz.class, PackedListFuzz::fuzzerTestOneInput),
             Map.entry(AnswerFuzz.class, AnswerFuzz::fuzzerTestOneInput),
             Map.entry(LoginFuzz.class, LoginFuzz::fuzzerTestOneInput),
             Map.entry(LoginAnswerFuzz.class, LoginAnswerFuzz::fuzzerTestOneInput),
