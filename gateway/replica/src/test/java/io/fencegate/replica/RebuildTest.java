@@ -87,7 +87,8 @@ class RebuildTest {
             final List<byte[]> batch = IntStream.rangeClosed(written + 1, written + MEBIBYTE / LENGTH)
                     .mapToObj(number -> Writes.payload(number, LENGTH))
                     .toList();
-            assertEquals(written, writer.writeAtomicIfNext(written, batch).get(0).offset());
+            assertEquals(
+                    written, writer.writeAtomicIfNext(written, batch).get(0).offset());
             written += batch.size();
         }
     }

@@ -59,8 +59,7 @@ public final class Leadership {
         fences = memory.fences();
         fences.copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
-        final RulesContext context =
-                new RulesContext(fences, settings.sealer(), batches, acks, true, settings.scope());
+        final RulesContext context = new RulesContext(fences, settings.sealer(), batches, acks, true, settings.scope());
         rules = new LeaderRules(context, batches, state.fences(), settings.limits(), responses, counters);
         assigner = new OffsetAssigner(fences, batches);
         batches.requestBarrier();

@@ -44,7 +44,11 @@ final class Replica implements AutoCloseable {
     }
 
     /** Recovers or copies the journal, and lets clients connect. {@code idle} is the service thread's pause. */
-    void open(final JournalSeeding seeding, final ReplicaSnapshot snapshot, final ReplayBounds bounds, final Runnable idle) {
+    void open(
+            final JournalSeeding seeding,
+            final ReplicaSnapshot snapshot,
+            final ReplayBounds bounds,
+            final Runnable idle) {
         journal = seeding.open(snapshot.point().position(), this::newRecovery);
         fences.raiseFloor(journal.recovered().floor());
         checkScope();

@@ -174,7 +174,8 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         replica.journal().awaitSync();
-        final DirectBuffer snapshot = ReplicaSnapshot.of(replica.state(), writerSession).encode();
+        final DirectBuffer snapshot =
+                ReplicaSnapshot.of(replica.state(), writerSession).encode();
         int offset = 0;
         while (offset < snapshot.capacity()) {
             final int length = Math.min(snapshot.capacity() - offset, snapshotPublication.maxPayloadLength());

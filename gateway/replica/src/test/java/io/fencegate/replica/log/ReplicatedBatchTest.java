@@ -34,7 +34,8 @@ class ReplicatedBatchTest {
     void raiseFence() {
         elect();
         leader.appendFenceRaised(
-                0, new OpenRequest().name(new UnsafeBuffer(new byte[] {'a'}), 0, 1).grant(7, 8, 0));
+                0,
+                new OpenRequest().name(new UnsafeBuffer(new byte[] {'a'}), 0, 1).grant(7, 8, 0));
         member.apply(flush(leader));
         member.journal.clear();
     }

@@ -101,7 +101,8 @@ final class RequestAssembler implements ControlledFragmentHandler {
         message.putBytes(this.length, buffer, offset, kept);
         // Saturate, so that an endless message cannot overflow to a valid length.
         final int sent = (int) Math.min(Integer.MAX_VALUE, (long) lengthSent + length);
-        final Action action = isEnd ? decoder.onMessage(session, message, 0, this.length + kept, sent) : Action.CONTINUE;
+        final Action action =
+                isEnd ? decoder.onMessage(session, message, 0, this.length + kept, sent) : Action.CONTINUE;
         if (action == Action.ABORT) {
             // This fragment arrives again.
             isAssembling = true;

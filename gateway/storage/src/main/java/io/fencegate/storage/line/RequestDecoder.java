@@ -227,7 +227,8 @@ final class RequestDecoder {
         trim.wrap(buffer, body, header.blockLength(), header.version());
         handler.onTrim(
                 session,
-                trimRequest.set(trim.correlationId(), trim.handle(), trim.token(), trim.sequence(), trim.offsetBefore()));
+                trimRequest.set(
+                        trim.correlationId(), trim.handle(), trim.token(), trim.sequence(), trim.offsetBefore()));
     }
 
     private void onHello(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

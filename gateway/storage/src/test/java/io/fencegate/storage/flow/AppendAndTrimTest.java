@@ -69,7 +69,8 @@ class AppendAndTrimTest implements Tally {
 
         assertEquals(recorder.position(), last.record().position());
         assertEquals(3, fences.offsetNext(0));
-        assertEquals(PayloadCrc.fold(PayloadCrc.fold(PayloadCrc.fold(0, crc("a")), 0), crc("bcd")), fences.runningCrc(0));
+        assertEquals(
+                PayloadCrc.fold(PayloadCrc.fold(PayloadCrc.fold(0, crc("a")), 0), crc("bcd")), fences.runningCrc(0));
         assertEquals(List.of(Verdict.ACCEPTED), counted);
         assertEquals(4, payloadBytes);
     }
@@ -291,7 +292,9 @@ class AppendAndTrimTest implements Tally {
                 .onOpen(
                         session,
                         2,
-                        new OpenRequest().name(text(resource), 0, resource.length()).grant(token, 9, 0));
+                        new OpenRequest()
+                                .name(text(resource), 0, resource.length())
+                                .grant(token, 9, 0));
         release(session);
         assertEquals(Verdict.OPENED, last.verdict());
         effects.clear();
