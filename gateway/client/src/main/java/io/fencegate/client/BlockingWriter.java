@@ -3,7 +3,6 @@ package io.fencegate.client;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayLink;
-import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.session.writer.Batch;

@@ -2,7 +2,6 @@ package io.fencegate.client;
 
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.gateway.GatewayLink;
-import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.session.writer.Batch;
@@ -374,8 +373,8 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Returns the offset after the last acknowledged record, whichever holder wrote it. Pending writes are not counted.
-     * It blocks only while no open has reported offsets, to ask the gateway again.
+     * Returns the next offset as of the last open and this writer's acknowledged writes. It counts neither pending writes
+     * nor those of a successor. It blocks only while no open has reported offsets, to ask the gateway again.
      *
      * @return the offset; 0 if the resource has no record
      * @throws io.fencegate.client.error.RefusedException with {@code UNSUPPORTED} if the gateway has no offsets

@@ -145,6 +145,25 @@ class OffsetWritesTest {
     }
 
     @Test
+    void aBatchIsSplitToFitAShortTermBuffer() {
+        try (FencegateClient narrow =
+                        FencegateClient.connect(system.clientConfig().withGateway("aeron:ipc?term-length=64k"));
+                FencedWriter writer = narrow.open(narrow.acquire("narrow", Duration.ofMinutes(5), Duration.ZERO)
+                        .grant())) {
+            final List<byte[]> records = distinctRecords(200, 3000);
+            assertEquals(200, writer.writeAtomic(records).size());
+            assertArrayEquals(records.get(199), writer.read().payload());
+
+            final byte[] longest = new byte[writer.payloadLengthMax()];
+            assertEquals(
+                    Verdict.TOO_LARGE,
+                    assertThrows(RefusedException.class, () -> writer.writeIfNext(200, longest))
+                            .verdict());
+            assertEquals(200, writer.write(longest).offset());
+        }
+    }
+
+    @Test
     void aWriterContinuesItsOffsetsAndChecksumsAfterARestart() {
         try (FencedWriter writer = open("restart")) {
             assertEquals(List.of(0L, 1L, 2L), offsetsOf(writer.writeAtomic(distinctRecords(3, 50_000))));

@@ -1,12 +1,12 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.Receipt;
+import io.fencegate.client.Receipts;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.gateway.GatewayLink;
-import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;

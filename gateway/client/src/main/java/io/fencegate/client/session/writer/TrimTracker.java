@@ -43,10 +43,9 @@ final class TrimTracker {
         return isUnanswered || isInFlight() && !isRepeatDue;
     }
 
-    /** The oldest trim in the window has its outcome, or was withdrawn. */
+    /** The oldest trim in the window has its outcome. */
     void onSettled() {
         isUnanswered = false;
-        correlationId = isRepeatDue ? correlationId : 0;
     }
 
     void onAccepted(final long sequence, final long generation) {

@@ -1,20 +1,30 @@
-package io.fencegate.client.gateway;
+package io.fencegate.client;
 
-import io.fencegate.client.Receipt;
 import io.fencegate.client.session.writer.WriteWindow;
 import java.util.List;
 
-/** Makes the receipts of accepted writes. */
+/** Internal: makes the receipts of accepted writes. */
 public final class Receipts {
     private Receipts() {}
 
-    /** Returns the receipt of a window's oldest write; for a batch, that of its last record. */
+    /**
+     * Makes the receipt of a window's oldest write.
+     *
+     * @param window a window whose oldest write was accepted
+     * @return the receipt; for a batch, that of its last record
+     */
     public static Receipt ofOldest(final WriteWindow window) {
         return new Receipt(
                 window.sequence(), window.verdict(), window.generation(), window.position(), window.offset());
     }
 
-    /** Returns the receipts of a batch, whose sequences, positions and offsets are consecutive. */
+    /**
+     * Makes the receipts of a batch, whose sequences, positions and offsets are consecutive.
+     *
+     * @param last the receipt of its last record
+     * @param count the number of its records
+     * @return one receipt per record, in order
+     */
     public static List<Receipt> ofBatch(final Receipt last, final int count) {
         final Receipt[] receipts = new Receipt[count];
         for (int i = 0; i < count; i++) {
