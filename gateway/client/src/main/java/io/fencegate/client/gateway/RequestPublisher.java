@@ -101,7 +101,9 @@ final class RequestPublisher {
         if (window.unsentRequest() instanceof Batch batch) {
             records.wrap(batch.packed(), 0, batch.packedLength());
             records.next();
-            pendingWrite.payloadLength(records.payloadLength()).payloadCrc(Integer.toUnsignedLong(records.payloadCrc()));
+            pendingWrite
+                    .payloadLength(records.payloadLength())
+                    .payloadCrc(Integer.toUnsignedLong(records.payloadCrc()));
         } else {
             pendingWrite.payloadLength(window.unsentLength()).payloadCrc(Integer.toUnsignedLong(window.unsentCrc()));
         }

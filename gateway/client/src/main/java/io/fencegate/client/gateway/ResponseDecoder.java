@@ -231,7 +231,8 @@ final class ResponseDecoder implements FragmentHandler {
         if (isShorterThan(LastRecordWithOffsetDecoder.BLOCK_LENGTH) || !hasWholePayload(buffer, body, bodyLength)) {
             return false;
         }
-        final LastRecordWithOffsetDecoder last = lastRecordWithOffset.wrap(buffer, body, header.blockLength(), header.version());
+        final LastRecordWithOffsetDecoder last =
+                lastRecordWithOffset.wrap(buffer, body, header.blockLength(), header.version());
         handler.onLastRecord(
                 last.correlationId(),
                 new GatewayReply.RecordPlace(last.token(), last.sequence(), last.generation(), last.position()),

@@ -144,12 +144,18 @@ public final class WriterErrors {
         final Grant grant = writer.grant();
         if (window.request() instanceof Trim trim) {
             return InDoubtException.ofTrim(
-                    grant.resource(), grant.token(), trim.before(), verdict, window.fenceToken(), window.fenceClientId());
+                    grant.resource(),
+                    grant.token(),
+                    trim.before(),
+                    verdict,
+                    window.fenceToken(),
+                    window.fenceClientId());
         }
         return new InDoubtException(
                 grant.resource(),
                 grant.token(),
-                window.sequence() - (window.request() == null ? 0 : window.request().count() - 1),
+                window.sequence()
+                        - (window.request() == null ? 0 : window.request().count() - 1),
                 window.sequence(),
                 verdict,
                 window.fenceToken(),

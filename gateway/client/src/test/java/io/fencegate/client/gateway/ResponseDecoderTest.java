@@ -101,7 +101,17 @@ class ResponseDecoderTest {
     @Test
     void randomBytesAreNeverMoreThanUnreadable() {
         final Random random = new Random(4711);
-        final String[] names = {"WELCOME", "OPENED", "OPEN_REFUSED", "ACCEPTED", "REFUSED", "RECORD", "REQUEST_REFUSED", "OPENED_WITH_OFFSETS", "RECORD_WITH_OFFSET", "TRIMMED"
+        final String[] names = {
+            "WELCOME",
+            "OPENED",
+            "OPEN_REFUSED",
+            "ACCEPTED",
+            "REFUSED",
+            "RECORD",
+            "REQUEST_REFUSED",
+            "OPENED_WITH_OFFSETS",
+            "RECORD_WITH_OFFSET",
+            "TRIMMED"
         };
         for (int round = 0; round < FUZZ_ROUNDS; round++) {
             final int length = encode(names[random.nextInt(names.length)]);
