@@ -66,18 +66,6 @@ record Explanation(String problem, String advice) {
             case STORAGE_FULL -> new Explanation("The gateway's journal is out of space", "Free disk space and retry.");
             case TOO_LARGE ->
                 new Explanation("The payload or the batch exceeds the gateway's limit", "Split it into smaller ones.");
-            case OFFSET_MISMATCH ->
-                new Explanation(
-                        "The offset does not match the resource's next offset",
-                        "Read the records up to the next offset, then decide again.");
-            case HISTORY_CHANGED ->
-                new Explanation(
-                        "The resource was deleted, or the gateway has lost records that were already read",
-                        "Discard the state that was built from them, and read again from the first offset.");
-            case UNSUPPORTED ->
-                new Explanation(
-                        "The gateway does not have offsets, which this call needs",
-                        "Upgrade the gateway; a replicated one has offsets once every member is upgraded and running.");
             case CORRUPT_PAYLOAD ->
                 new Explanation("A record failed its checksum", "If this recurs, run fencegate audit --verify.");
             case PAYLOAD_MISMATCH ->
@@ -94,6 +82,24 @@ record Explanation(String problem, String advice) {
                 new Explanation(
                         "The principal may not use this resource",
                         "Check its prefix in the gateway's credentials file.");
+            default -> ofOffsets(verdict);
+        };
+    }
+
+    private static Explanation ofOffsets(final Verdict verdict) {
+        return switch (verdict) {
+            case OFFSET_MISMATCH ->
+                new Explanation(
+                        "The offset does not match the resource's next offset",
+                        "Read the records up to the next offset, then decide again.");
+            case HISTORY_CHANGED ->
+                new Explanation(
+                        "The resource was deleted, or the gateway has lost records that were already read",
+                        "Discard the state that was built from them, and read again from the first offset.");
+            case UNSUPPORTED ->
+                new Explanation(
+                        "The gateway does not have offsets, which this call needs",
+                        "Upgrade the gateway; a replicated one has offsets once every member is upgraded and running.");
             default -> new Explanation("The gateway refused the request", "");
         };
     }
