@@ -107,6 +107,24 @@ class GoldenJournalTest {
                 "what is written now, to be compared with " + GOLDEN);
     }
 
+    /** A member of the previous release must be able to apply them. */
+    @Test
+    void fencesWritesAndRefusalsHaveTheBytesOfSchema3() throws IOException {
+        final Path written = directory.resolve("written");
+        final Path previous = directory.resolve("previous");
+        write(written);
+        DirectoryText.restore(Files.readAllLines(GOLDEN.resolveSibling("journal-2-schema-3.txt")), previous);
+
+        assertEquals(27, unchangedMessages(previous).size());
+        assertEquals(unchangedMessages(previous), unchangedMessages(written));
+    }
+
+    private static List<String> unchangedMessages(final Path journal) throws IOException {
+        return PlainMessages.of(journal).stream()
+                .filter(line -> line.matches("\\d+ [2-5] .*"))
+                .toList();
+    }
+
     @Test
     void itIsReadAndGoesOn() throws IOException {
         final Path restored = restored();
