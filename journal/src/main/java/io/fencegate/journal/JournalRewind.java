@@ -9,6 +9,7 @@ import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.CheckpointOrder;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.retention.RewindCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ public final class JournalRewind {
      *
      * @param journal a directory that nothing else uses
      * @param position of the last record to keep, in the last generation and not inside an atomic batch
-     * @throws JournalCorruptException if the journal is damaged, or its retained history lacks that position
+     * @throws JournalCorruptException if the journal is damaged, or its retained history lacks that position or
+     *     records that were untrimmed at it
      */
     public static void to(final Path journal, final long position) {
         final JournalDirectory directory = new JournalDirectory(journal);
@@ -41,6 +43,7 @@ public final class JournalRewind {
                 throw new JournalCorruptException(
                         journal.toString(), position, "the journal cannot return to this position");
             }
+            RewindCheck.requireKept(directory, fenceLog, table);
             records.cutBehindLastRead(end.generation() + 1);
             JournalStart.sync(directory, end.generation());
             FenceLog.begin(directory, journalId, end, table, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT)
