@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -101,6 +102,31 @@ class FullDiskTest {
             assertEquals(20, rig.batch(journal, 0, token, 3, 16, payload));
         }
         assertEquals(18, JournalVerifier.verify(path).writesAccepted());
+    }
+
+    @Test
+    void retentionFreesAFullDiskWhoseReserveIsSmallerThanTheKeptRecords() throws Exception {
+        mount("tmpfs", 32);
+        try (KeptRig kept = new KeptRig(disk.resolve("journal"))) {
+            final KeptRig.Resource resource = kept.open().trim(0);
+            for (int segment = 0; segment < 12; segment++) {
+                resource.write(10, 60_000);
+                kept.nextSegment();
+            }
+            kept.checkpoint();
+            fill(disk.resolve("reserve"), 2 * MEBIBYTE);
+            fill(disk.resolve("little"), MEBIBYTE / 4);
+            fill(disk.resolve("others"), Long.MAX_VALUE);
+            Files.delete(disk.resolve("little"));
+            assertThrows(UncheckedIOException.class, () -> new JournalRetention(kept.path).keepFrom(Long.MAX_VALUE));
+            kept.assertKept(kept.path);
+
+            Files.delete(disk.resolve("reserve"));
+            assertEquals(
+                    12, new JournalRetention(kept.path).keepFrom(Long.MAX_VALUE).segments());
+            kept.assertKept(kept.path);
+            assertTrue(Files.getFileStore(disk).getUsableSpace() > 6 * MEBIBYTE);
+        }
     }
 
     /** Each sync makes the next write an overwrite, for which btrfs needs new space unless copy-on-write is off. */

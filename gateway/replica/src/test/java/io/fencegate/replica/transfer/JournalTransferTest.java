@@ -13,8 +13,10 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalRetention;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
 import java.io.IOException;
@@ -42,6 +44,8 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
                 JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
                 JournalReceiver receiver = new JournalReceiver()) {
             fillSegments(journal);
+            JournalCheckpoint.write(source, 0);
+            new JournalRetention(source).keepFrom(30, Long.MAX_VALUE);
             server.offer(new RetainingDonor(journal, source), Partition.WHOLE, this);
             receiver.connect(address, CLUSTER_ID);
             receiver.copyTo(copy);
@@ -50,6 +54,11 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
             final JournalReport report = JournalVerifier.verify(copy);
             assertNull(report.violation());
             assertEquals(journal.position(), report.positionLast());
+
+            try (KeptRecords kept = new KeptRecords(new JournalDirectory(copy), journal.journalId())) {
+                kept.refresh();
+                assertTrue(kept.read(0, 3, 0, new RecordView()), "the kept resource's first record");
+            }
 
             final Path last = new JournalDirectory(copy).segmentFile(journal.generation(), journal.segment());
             assertEquals(
@@ -91,6 +100,7 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
             }
             journal.appender().appendAccepted(0, 1, sequence, crc, bytes, 0, bytes.capacity());
         }
+        journal.appender().appendTrimmed(0, 1, 0);
         journal.sync();
     }
 

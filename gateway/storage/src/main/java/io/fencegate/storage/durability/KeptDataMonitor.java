@@ -42,7 +42,8 @@ final class KeptDataMonitor {
     void update(final long nowNs) {
         try {
             final long length = KeptUsage.total(config.directory());
-            counters.kept(length, config.retainedBytes() == JournalConfig.RETAINED_BYTES_ALL ? 0 : config.retainedBytes());
+            counters.kept(
+                    length, config.retainedBytes() == JournalConfig.RETAINED_BYTES_ALL ? 0 : config.retainedBytes());
             if (length > config.retainedBytes() && (!hasWarned || nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
                 hasWarned = true;
                 warnedNs = nowNs;

@@ -1,9 +1,9 @@
 package io.fencegate.storage.line;
 
-import io.fencegate.storage.durability.CheckpointCounters;
 import io.aeron.Aeron;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.durability.CheckpointCounters;
 import io.fencegate.storage.durability.JournalTally;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.Tally;

@@ -1,0 +1,172 @@
+package io.fencegate.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.codecs.JournalLimits;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptRecords;
+import io.fencegate.journal.queue.RecordAdapter;
+import io.fencegate.journal.recovery.RecordView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Retention in the journal of an upgraded member, before and after its leader has assigned the offsets. */
+class PinnedSegmentsTest {
+    private static final Path GOLDEN = Path.of(System.getProperty("root.directory"))
+            .resolve("journal/src/test/resources/golden/journal-2-schema-3.txt");
+
+    private static final int LOG = 2;
+    private static final int BUSY = 3;
+    private static final long TOKEN = 20;
+    private static final long INCARNATION = 999;
+
+    private final JournalRig rig = new JournalRig();
+
+    @TempDir
+    private Path path;
+
+    private JournalDirectory directory;
+    private Journal journal;
+    private long sequence;
+
+    @BeforeEach
+    void startMember() throws IOException {
+        DirectoryText.restore(Files.readAllLines(GOLDEN), path);
+        directory = new JournalDirectory(path);
+        journal = Journal.resume(JournalRig.config(path), rig);
+        rig.raise(journal, LOG, "log", TOKEN);
+        rig.raise(journal, BUSY, "busy", TOKEN);
+        rig.write(journal, LOG, TOKEN, 1, "a");
+        rig.write(journal, LOG, TOKEN, 2, "b");
+    }
+
+    @AfterEach
+    void close() {
+        journal.close();
+        assertNull(JournalVerifier.verify(path).violation());
+    }
+
+    @Test
+    void aLastRecordPinsItsSegmentUntilTheJournalIsNumbered() throws IOException {
+        final int pinned = journal.segment();
+        nextSegment();
+        retain();
+        assertTrue(segments().contains(pinned));
+        assertFalse(segments().contains(pinned + 1));
+        assertEquals(List.of(), KeptRig.list(path).items());
+        assertNull(JournalVerifier.verify(path).violation());
+
+        assign(LOG, 1, 7, INCARNATION);
+        assign(RecordView.NO_HANDLE, 0, 0, 0);
+        journal.appender().appendTrimmed(LOG, TOKEN, 0);
+        rig.write(journal, LOG, TOKEN, 3, "c");
+        nextSegment();
+        checkpoint();
+        final JournalRetention.Removed predicted = JournalRetention.dryRun(path).keepFrom(Long.MAX_VALUE);
+        assertEquals(predicted, new JournalRetention(path).keepFrom(Long.MAX_VALUE));
+        assertEquals(journal.segment(), segments().get(0));
+        assertEquals(List.of("6 b", "7 c"), keptRecords(1, 8));
+    }
+
+    @Test
+    void aMissingPinnedSegmentIsNamed() throws IOException {
+        final int pinned = journal.segment();
+        retain();
+        final Path file = directory.segmentFile(journal.generation(), pinned);
+        Files.move(file, path.resolve("moved"));
+        assertEquals(
+                "the last record of a resource is missing: name=log",
+                JournalVerifier.verify(path).violation().reason());
+        Files.move(path.resolve("moved"), file);
+    }
+
+    @Test
+    void recordsBeforeAndBetweenAssignmentsAreKeptUnderTheFinalOffsets() {
+        assign(LOG, 0, 50, 888);
+        rig.write(journal, LOG, TOKEN, 3, "c");
+        nextSegment();
+        nextSegment();
+        assign(LOG, 1, 5, INCARNATION);
+        assign(RecordView.NO_HANDLE, 0, 0, 0);
+        journal.appender().appendTrimmed(LOG, TOKEN, 0);
+        rig.write(journal, LOG, TOKEN, 4, "d");
+        nextSegment();
+        checkpoint();
+        final JournalRetention retention = new JournalRetention(path);
+        for (int step = 0; step < 8; step++) {
+            retention.keepLast(0, 1);
+        }
+        assertEquals(List.of("2 a", "3 b", "4 c", "5 d"), keptRecords(1, 6));
+    }
+
+    @Test
+    void aMarkAfterACheckpointThatIsNotNumberedPostponesRetention() {
+        nextSegment();
+        checkpoint();
+        assign(LOG, 0, 2, INCARNATION);
+        assign(RecordView.NO_HANDLE, 0, 0, 0);
+        journal.appender().appendTrimmed(LOG, TOKEN, 0);
+        assertEquals(1, new JournalRetention(path).keepFrom(Long.MAX_VALUE).positionFirst());
+        retain();
+        assertEquals(List.of("0 a", "1 b"), keptRecords(0, 2));
+    }
+
+    private List<String> keptRecords(final long offsetTrimmed, final long offsetEnd) {
+        final List<String> records = new ArrayList<>();
+        final RecordView record = new RecordView();
+        try (KeptRecords kept = new KeptRecords(directory, journal.journalId())) {
+            kept.refresh();
+            for (long offset = kept.offsetFirst(LOG, INCARNATION, offsetTrimmed, offsetEnd);
+                    kept.read(LOG, INCARNATION, offset, record);
+                    offset++) {
+                records.add(offset + " " + JournalRig.text(record.bytes()));
+            }
+        }
+        return records;
+    }
+
+    private void assign(final int handle, final long trimmed, final long next, final long incarnation) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(JournalLimits.FENCE_LENGTH_MAX));
+        final RecordView record = new RecordView();
+        final int length = new RecordEncoder()
+                .wrap(buffer, 0)
+                .head(journal.position() + 1, 0, 0, 0)
+                .encodeOffsetsAssigned(handle, handle < 0 ? 0 : TOKEN, trimmed, next, incarnation);
+        new RecordAdapter().decode(buffer, 0, length, record);
+        journal.appender().appendReplicated(record);
+    }
+
+    private void nextSegment() {
+        for (final int segment = journal.segment(); journal.segment() == segment; ) {
+            rig.writeBytes(journal, BUSY, TOKEN, ++sequence, new byte[60_000]);
+        }
+        rig.write(journal, BUSY, TOKEN, ++sequence, "last");
+    }
+
+    private void checkpoint() {
+        journal.sync();
+        JournalCheckpoint.write(path, 0);
+    }
+
+    private void retain() {
+        nextSegment();
+        checkpoint();
+        new JournalRetention(path).keepFrom(Long.MAX_VALUE);
+    }
+
+    private List<Integer> segments() {
+        return directory.segments(journal.generation());
+    }
+}
