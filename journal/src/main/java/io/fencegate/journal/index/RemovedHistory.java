@@ -1,0 +1,83 @@
+package io.fencegate.journal.index;
+
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.index.segment.IndexPendingException;
+import io.fencegate.journal.kept.KeptRecords;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import org.agrona.CloseHelper;
+
+/**
+ * What retention has left of the records up to the start of history: the kept files, and each resource's state at that
+ * point. Damage to either affects only the lookups that need it.
+ */
+final class RemovedHistory implements AutoCloseable {
+    private final StoredLedger atStart = new StoredLedger();
+    private final JournalDirectory directory;
+    private final KeptRecords kept;
+    private JournalCorruptException keptDamage;
+    private long positionStart;
+
+    RemovedHistory(final JournalDirectory directory, final long journalId) {
+        this.directory = directory;
+        kept = new KeptRecords(directory, journalId);
+    }
+
+    /**
+     * Adopts retention's latest changes, and returns whether there are any.
+     *
+     * @param protects whether a resource was marked as kept since the last call
+     */
+    boolean refresh(final boolean protects) {
+        final long before = positionStart;
+        boolean isChanged = false;
+        try {
+            isChanged = protects ? kept.protect() : kept.refresh();
+            keptDamage = null;
+            positionStart = kept.positionStart();
+        } catch (final JournalCorruptException damaged) {
+            isChanged = keptDamage == null;
+            keptDamage = damaged;
+            positionStart = directory.trimmed().stream().reduce(0L, Math::max);
+        }
+        if (positionStart != before) {
+            atStart.close();
+        }
+        return isChanged || positionStart != before;
+    }
+
+    /** Returns the position after which history starts, or 0. */
+    long positionStart() {
+        return positionStart;
+    }
+
+    KeptRecords kept() {
+        if (keptDamage != null) {
+            throw keptDamage;
+        }
+        return kept;
+    }
+
+    /** Returns the resources as they were at the start of history. They are loaded on first use. */
+    StoredLedger atStart() {
+        if (!atStart.isStarted()) {
+            atStart.start(TrimmedHistory.open(directory));
+            final long position = atStart.checkpoint().position();
+            if (position != positionStart) {
+                atStart.close();
+                // The caller refreshes before it believes this.
+                throw new JournalCorruptException(
+                        directory.root().toString(), positionStart, "history starts elsewhere: position=" + position);
+            }
+        }
+        if (!atStart.loadSome()) {
+            throw IndexPendingException.INSTANCE;
+        }
+        return atStart;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(kept, atStart);
+    }
+}

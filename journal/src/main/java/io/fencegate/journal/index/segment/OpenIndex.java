@@ -1,0 +1,138 @@
+package io.fencegate.journal.index.segment;
+
+import static io.fencegate.journal.index.segment.SegmentIndex.high;
+import static io.fencegate.journal.index.segment.SegmentIndex.low;
+import static io.fencegate.journal.index.segment.SegmentIndex.pair;
+
+import io.fencegate.journal.queue.SegmentLocator;
+import io.fencegate.journal.recovery.RecordView;
+import java.util.Arrays;
+import org.agrona.CloseHelper;
+
+/** The index of a segment while its records are being read. It is reused for the next segment. */
+final class OpenIndex implements SegmentIndex, AutoCloseable {
+    /** By handle. */
+    private final LongArray runs = new LongArray();
+
+    /** A run has room for a power of two of entries. When that is full, the run moves to the end. */
+    private final LongArray entries = new LongArray();
+
+    /** The handles that have a run. */
+    private final LongArray handles = new LongArray();
+
+    /** In journal order. */
+    private final LongArray bindings = new LongArray();
+
+    private int entryCount;
+
+    /** Adds the segment's next record. */
+    void add(final RecordView record) {
+        final int fileOffset = (int) SegmentLocator.offset(record.locator());
+        if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
+            addEntry(record.handle(), fileOffset, record.bytes().capacity());
+        } else if (record.kind() == RecordView.Kind.FENCE_RAISED) {
+            bindings.add(pair(BindingKeys.ofName(record.bytes()), fileOffset));
+        } else if (record.kind() == RecordView.Kind.FENCE_RECLAIMED) {
+            bindings.add(pair(record.handle(), fileOffset));
+        }
+    }
+
+    private void addEntry(final int handle, final int fileOffset, final int payloadLength) {
+        runs.growTo(handle + 1);
+        final long run = runs.get(handle);
+        final int count = low(run);
+        final int start = (count & count - 1) == 0 ? move(high(run), count) : high(run);
+        if (count == 0) {
+            handles.add(handle);
+        }
+        final int lengthBefore = count == 0 ? 0 : low(entries.get(start + count - 1));
+        entries.set(start + count, pair(fileOffset, lengthBefore + payloadLength));
+        runs.set(handle, pair(start, count + 1));
+        entryCount++;
+    }
+
+    private int move(final int start, final int count) {
+        final int moved = entries.size();
+        entries.growTo(moved + Math.max(1, 2 * count));
+        for (int i = 0; i < count; i++) {
+            entries.set(moved + i, entries.get(start + i));
+        }
+        return moved;
+    }
+
+    @Override
+    public long run(final int handle) {
+        return handle < runs.size() ? runs.get(handle) : 0;
+    }
+
+    @Override
+    public long entry(final int index) {
+        return entries.get(index);
+    }
+
+    @Override
+    public int bindingAfter(final int key, final int fileOffset) {
+        int first = 0;
+        int end = bindings.size();
+        while (first < end) {
+            final int middle = first + end >>> 1;
+            if (low(bindings.get(middle)) <= fileOffset) {
+                first = middle + 1;
+            } else {
+                end = middle;
+            }
+        }
+        for (int i = first; i < bindings.size(); i++) {
+            if (high(bindings.get(i)) == key) {
+                return low(bindings.get(i));
+            }
+        }
+        return IndexedSegment.END;
+    }
+
+    /** Returns this index in the layout of {@link SealedIndex}, and empties it. The caller closes the result. */
+    LongArray seal(final IndexedSegment segment) {
+        final long[] sortedHandles = sorted(handles);
+        final LongArray words = SealedIndex.header(segment, sortedHandles.length, bindings.size(), entryCount);
+        int start = 0;
+        for (final long handle : sortedHandles) {
+            words.add(pair((int) handle, start));
+            start += low(runs.get((int) handle));
+        }
+        for (final long binding : sorted(bindings)) {
+            words.add(binding);
+        }
+        for (final long handle : sortedHandles) {
+            final long run = runs.get((int) handle);
+            for (int i = 0; i < low(run); i++) {
+                words.add(entries.get(high(run) + i));
+            }
+        }
+        clear();
+        return words;
+    }
+
+    private static long[] sorted(final LongArray array) {
+        final long[] values = new long[array.size()];
+        Arrays.setAll(values, array::get);
+        Arrays.sort(values);
+        return values;
+    }
+
+    void clear() {
+        for (int i = 0; i < handles.size(); i++) {
+            runs.set((int) handles.get(i), 0);
+        }
+        handles.clear();
+        entries.clear();
+        bindings.clear();
+        entryCount = 0;
+    }
+
+    /** Empties the index, and frees its memory. It can be used again. */
+    @Override
+    public void close() {
+        CloseHelper.closeAll(runs, entries, handles, bindings);
+        entryCount = 0;
+    }
+}
