@@ -66,6 +66,7 @@ public final class RecordReplay implements AutoCloseable {
     private final LeaderFinder finder;
 
     private short followingMode = ReplayModes.FOLLOWING_WITH_PROGRESS;
+    private boolean asksForOffsets = true;
 
     /** The first retained position, while the replay resumes there because its own start was trimmed; otherwise 0. */
     private long retainedFrom;
@@ -86,6 +87,7 @@ public final class RecordReplay implements AutoCloseable {
     private boolean isLastTrimmed;
     private boolean isCatchingUp;
     private long generationDelivered;
+    private boolean isHistoryMissing;
     private boolean isDone;
     private boolean isClosed;
 
@@ -184,6 +186,16 @@ public final class RecordReplay implements AutoCloseable {
     /** {@return whether the gateway has accepted the request, has fixed its start, and is still connected} */
     public boolean isBegun() {
         return isBegun && (positionRequested != ReplayModes.POSITION_LAST || !range.isFollowing() || hasStarted());
+    }
+
+    /**
+     * Reports whether a replay from the oldest retained record lacks earlier ones, because retention has removed them.
+     * It is known before the first record is delivered. A gateway of an earlier release never reports it.
+     *
+     * @return true if the delivered history is known to be incomplete
+     */
+    public boolean isHistoryMissing() {
+        return isHistoryMissing;
     }
 
     private boolean hasStarted() {
@@ -294,7 +306,9 @@ public final class RecordReplay implements AutoCloseable {
             isResuming = last.position() > 0 && !isLastTrimmed && retainedFrom == 0;
             final ReplayRange remaining = remainingRange();
             positionRequested = remaining.position();
-            session = new ReplaySession(aeron, gateway, context.clientId(), remaining, followingMode, responseHandler);
+            final int mode = (remaining.isFollowing() ? followingMode : ReplayModes.UP_TO_NOW)
+                    | (asksForOffsets ? ReplayModes.WITH_OFFSETS : 0);
+            session = new ReplaySession(aeron, gateway, context.clientId(), remaining, (short) mode, responseHandler);
             silence.reset();
             startRetry.next(nowNs);
         } catch (final AeronException unreachable) {
@@ -403,7 +417,6 @@ public final class RecordReplay implements AutoCloseable {
                 }
                 return;
             }
-            record.isDeletion(PayloadCrc.isDeletion(crc, record.payload().capacity()));
             if (!record.isDeletion()
                     && payloadCrc.compute(record.payload(), 0, record.payload().capacity()) != crc) {
                 fatalError = new RefusedException(
@@ -433,6 +446,11 @@ public final class RecordReplay implements AutoCloseable {
             }
         }
 
+        @Override
+        public void onHistoryMissing() {
+            isHistoryMissing = true;
+        }
+
         private RefusedException refusal(final Verdict verdict, final long positionFirst) {
             return new RefusedException(
                     verdict, range.resource(), 0, positionFirst == 0 ? "" : "positionFirst=" + positionFirst);
@@ -458,8 +476,12 @@ public final class RecordReplay implements AutoCloseable {
                 session.markLost("ended=catchingUp");
             } else if (verdict == Verdict.FOUND) {
                 isDone = true;
+            } else if (verdict == Verdict.MALFORMED && asksForOffsets) {
+                // A gateway of an earlier release sends no offsets.
+                asksForOffsets = false;
+                session.markLost("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.MALFORMED && range.isFollowing() && followingMode != ReplayModes.FOLLOWING) {
-                // A gateway of an earlier release sends no progress reports.
+                // A gateway of the first release sends no progress reports either.
                 followingMode = ReplayModes.FOLLOWING;
                 session.markLost("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.TRIMMED

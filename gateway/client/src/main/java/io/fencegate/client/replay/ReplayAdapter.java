@@ -2,13 +2,16 @@ package io.fencegate.client.replay;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.ReplayBegunDecoder;
 import io.fencegate.codecs.wire.ReplayEndedDecoder;
+import io.fencegate.codecs.wire.ReplayOffsetDecoder;
 import io.fencegate.codecs.wire.ReplayProgressDecoder;
 import io.fencegate.codecs.wire.ReplayedRecordDecoder;
 import io.fencegate.codecs.wire.RequestRefusedDecoder;
+import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -23,11 +26,13 @@ final class ReplayAdapter implements FragmentHandler {
     private final ReplayBegunDecoder begun = new ReplayBegunDecoder();
     private final ReplayedRecordDecoder replayed = new ReplayedRecordDecoder();
     private final ReplayProgressDecoder progress = new ReplayProgressDecoder();
+    private final ReplayOffsetDecoder offsets = new ReplayOffsetDecoder();
     private final ReplayEndedDecoder ended = new ReplayEndedDecoder();
     private final ReplayedRecord record = new ReplayedRecord();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
     private final ReplayResponseHandler responseHandler;
     private final Consumer<Verdict> refusals;
+    private long offsetNext = WireLimits.NO_OFFSET;
 
     /** Passes replay messages to the handler, and the verdict of a {@code RequestRefused} to {@code refusals}. */
     ReplayAdapter(final ReplayResponseHandler responseHandler, final Consumer<Verdict> refusals) {
@@ -60,6 +65,8 @@ final class ReplayAdapter implements FragmentHandler {
                 return onBegun(buffer, body);
             case ReplayProgressDecoder.TEMPLATE_ID:
                 return onProgress(buffer, body);
+            case ReplayOffsetDecoder.TEMPLATE_ID:
+                return onOffset(buffer, body);
             case ReplayEndedDecoder.TEMPLATE_ID:
                 return onEnded(buffer, body);
             case RequestRefusedDecoder.TEMPLATE_ID:
@@ -81,7 +88,22 @@ final class ReplayAdapter implements FragmentHandler {
         }
         record.identity(replayed.token(), replayed.sequence(), replayed.generation(), replayed.position());
         record.content(replayed.timestampNs(), buffer, body + payload, payloadLength);
+        record.isDeletion(PayloadCrc.isDeletion((int) replayed.payloadCrc(), payloadLength));
+        record.offset(record.isDeletion() ? WireLimits.NO_OFFSET : offsetNext);
+        offsetNext = record.offset() < 0 ? WireLimits.NO_OFFSET : record.offset() + 1;
         responseHandler.onRecord(record, (int) replayed.payloadCrc());
+        return true;
+    }
+
+    private boolean onOffset(final DirectBuffer buffer, final int body) {
+        if (header.blockLength() < ReplayOffsetDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        offsets.wrap(buffer, body, header.blockLength(), header.version());
+        offsetNext = Math.max(offsets.recordOffset(), WireLimits.NO_OFFSET);
+        if (offsets.isHistoryMissing() != 0) {
+            responseHandler.onHistoryMissing();
+        }
         return true;
     }
 

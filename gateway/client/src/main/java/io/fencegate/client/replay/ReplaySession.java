@@ -3,7 +3,6 @@ package io.fencegate.client.replay;
 import io.aeron.Aeron;
 import io.fencegate.client.gateway.GatewayConnection;
 import io.fencegate.client.gateway.GatewayPlace;
-import io.fencegate.codecs.ReplayModes;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -30,7 +29,7 @@ final class ReplaySession implements AutoCloseable {
             final GatewayPlace gateway,
             final long clientId,
             final ReplayRange range,
-            final short followingMode,
+            final short mode,
             final ReplayResponseHandler responseHandler) {
         this.responseHandler = responseHandler;
         final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
@@ -41,7 +40,7 @@ final class ReplaySession implements AutoCloseable {
                 .position(range.position())
                 .token(range.token())
                 .sequence(range.sequence())
-                .following(range.isFollowing() ? followingMode : ReplayModes.UP_TO_NOW)
+                .following(mode)
                 .putResource(name, 0, nameLength);
         SchemaHistory.WIRE.stamp(request);
         requestLength = WireLimits.HEADER_LENGTH + replay.encodedLength();

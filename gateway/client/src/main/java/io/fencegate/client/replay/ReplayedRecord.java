@@ -16,6 +16,7 @@ public final class ReplayedRecord {
     private long generation;
     private long position;
     private long timestampNs;
+    private long offset = -1;
     private boolean isDeletion;
 
     ReplayedRecord() {}
@@ -27,10 +28,10 @@ public final class ReplayedRecord {
         position = newPosition;
     }
 
-    void content(final long newTimestampNs, final DirectBuffer buffer, final int offset, final int length) {
+    void content(final long newTimestampNs, final DirectBuffer buffer, final int index, final int length) {
         timestampNs = newTimestampNs;
         // A view of Aeron's log could be overwritten or unmapped while the listener uses it.
-        copy.putBytes(0, buffer, offset, length);
+        copy.putBytes(0, buffer, index, length);
         payload.wrap(copy, 0, length);
     }
 
@@ -60,6 +61,20 @@ public final class ReplayedRecord {
     /** {@return the record's journal position, which is positive and increases with each record} */
     public long position() {
         return position;
+    }
+
+    /**
+     * Returns the record's number in its resource. A deletion has none. It may also be unknown for a record that
+     * precedes a deletion or the resource's first offset, and is unknown with a gateway of an earlier release.
+     *
+     * @return the offset, from 0; or -1
+     */
+    public long offset() {
+        return offset;
+    }
+
+    void offset(final long newOffset) {
+        offset = newOffset;
     }
 
     /** {@return the gateway's wall-clock time of acceptance, in nanoseconds since the Unix epoch; not for ordering} */
