@@ -7,7 +7,7 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * <p>Not thread-safe; does not allocate.
  */
-final class SpinPhase {
+public final class SpinPhase {
     /** About two round trips over IPC between two cores. */
     private static final long SPIN_NS = 4_000;
 
@@ -19,12 +19,13 @@ final class SpinPhase {
     private final YieldBudget budget = new YieldBudget(SystemNanoClock.INSTANCE, Thread::yield);
     private final long lengthNs;
 
-    SpinPhase(final long lengthNs) {
+    /** Creates a phase that lasts for {@code lengthNs}. */
+    public SpinPhase(final long lengthNs) {
         this.lengthNs = lengthNs;
     }
 
     /** Spins or yields once. Returns false, without waiting, if a wait of this age should sleep instead. */
-    boolean tryWait(final long waitedNs) {
+    public boolean tryWait(final long waitedNs) {
         if (waitedNs >= lengthNs) {
             return false;
         }

@@ -2,12 +2,14 @@ package io.fencegate.storage;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
+import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.admission.ConductorErrors;
 import io.fencegate.storage.admission.LoginContext;
@@ -52,15 +54,18 @@ public final class GatewayAgents implements AutoCloseable {
     /** The pause between polls while waiting for the media driver's response. */
     private static final long AWAIT_NS = 1_000L;
 
+    /** How long the replay agent keeps its core after it has sent records, because more are likely to follow. */
+    private static final long READER_SPIN_NS = 250_000L;
+
     /** How long closing the gateway waits for a checkpoint in progress. */
     private static final int CHECKPOINT_CLOSE_TIMEOUT_MS = 1000;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
-    private final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
     private final ResourceInquiry inquiry = new ResourceInquiry();
     private final OlderRecords olderRecords = new OlderRecords();
     private final GatewayConfig config;
+    private final Handover replays;
     private final FailStop failStop;
     private final Runnable onBackgroundResponse;
     private final Scheduler scheduler;
@@ -82,6 +87,7 @@ public final class GatewayAgents implements AutoCloseable {
      */
     public GatewayAgents(final GatewayConfig config, final FailStop failStop, final Runnable onBackgroundResponse) {
         this.config = config;
+        replays = new Handover(ReplayAgent.channelsMax(config.sessions()));
         this.failStop = failStop;
         this.onBackgroundResponse = onBackgroundResponse;
         scheduler = new Scheduler(config.threading(), this::onFailure);
@@ -134,14 +140,7 @@ public final class GatewayAgents implements AutoCloseable {
         startJournalAgents(journal, appended);
         startKeys();
 
-        final ReplaySource source = new ReplaySource(
-                        journal, config.journal().directory(), bounds, errors, clock.nanoTime())
-                .restrictTo(config.scope().partition());
-        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, clock);
-        runOnDemand(
-                agent,
-                agent::hasWork,
-                wakingDriver(config.threading().admission().get()));
+        startReplays(journal, bounds);
     }
 
     /**
@@ -208,6 +207,21 @@ public final class GatewayAgents implements AutoCloseable {
 
     AgentRunner runEventLoop(final EventLoop eventLoop) {
         return scheduler.runEventLoop(eventLoop, eventLoop.idleStrategy(), eventLoop::onBackgroundWork);
+    }
+
+    private void startReplays(final Journal journal, final ReplayBounds bounds) {
+        final JournalConfig files = config.journal();
+        final ReplaySource source = new ReplaySource(
+                        journal, files.directory(), files.freeFloorBytes(), bounds, errors, clock.nanoTime())
+                .restrictTo(config.scope().partition());
+        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, clock);
+        final SpinPhase spin = new SpinPhase(READER_SPIN_NS);
+        final IdleStrategy idle = config.threading().admission().get();
+        runOnDemand(agent, agent::hasWork, wakingDriver(new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0 || !spin.tryWait(agent.sinceRecordsSentNs())) {
+                idle.idle(workCount);
+            }
+        })));
     }
 
     private void startKeys() {

@@ -1,5 +1,7 @@
 package io.fencegate.journal.index;
 
+import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.EntrySource;
 import io.fencegate.journal.recovery.FenceLedger;
@@ -20,11 +22,20 @@ final class StoredLedger implements AutoCloseable {
     private boolean isNumbered;
     private boolean hasReclaims;
 
-    /** Starts to load a checkpoint, and takes over its file. */
-    <T extends EntrySource & AutoCloseable> void start(final T stored) {
+    /** Starts to load the last checkpoint, and takes over its files. */
+    void start(final FenceLogFiles stored) {
+        start(stored, stored);
+    }
+
+    /** Starts to load the start of history, and takes over its file. */
+    void start(final TrimmedHistory stored) {
+        start(stored, stored);
+    }
+
+    private void start(final EntrySource stored, final AutoCloseable storedFile) {
         close();
         source = stored;
-        file = stored;
+        file = storedFile;
         checkpoint = stored.checkpoint();
         isNumbered = stored.isNumbered();
     }

@@ -7,42 +7,60 @@ import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.session.SessionLimits;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.agrona.collections.ArrayListUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Serves replays, and fetches records of older segments for the event loop. All reads that may block on a file happen
- * here.
+ * Indexes the journal, serves fetches, lists and replays, and reads records of older segments for the event loop. All
+ * reads that may block on a file happen here.
  *
- * <p>Has its own thread; does not allocate per record.
+ * <p>Each duty cycle polls the connections that are active. A sweep visits all of them in turn, for their requests and
+ * timers, so idle followers cost the others little.
+ *
+ * <p>Has its own thread; does not allocate per record or per fetch.
  */
 public final class ReplayAgent implements Agent {
     public static final String ROLE_NAME = "gate-replay";
 
-    /** The most replays that run at once. */
+    /** The most replays that run at once and do not follow. Each other kind of reader may have at least as many. */
     public static final int REPLAYS_MAX = 32;
 
-    /** The most connected clients. Those above {@link #REPLAYS_MAX} are refused with {@code SESSION_LIMIT}. */
-    public static final int CHANNELS_MAX = REPLAYS_MAX + 16;
+    /** Connections above the limits that are still admitted, in order to be refused with a verdict. */
+    private static final int REFUSED_CHANNELS_MAX = 16;
+
+    /** The most connected clients of a gateway with a low session limit. */
+    public static final int CHANNELS_MAX = 3 * REPLAYS_MAX + REFUSED_CHANNELS_MAX;
 
     private static final long REST_US = 50;
+    private static final long SWEEP_INTERVAL_NS = 100_000L;
+    private static final int SWEEP_CONNECTIONS = 64;
 
-    private final ArrayList<ReplayClient> clients = new ArrayList<>();
+    private final ArrayList<ReaderConnection> connections = new ArrayList<>();
+    private final ArrayList<ReaderConnection> active = new ArrayList<>();
     private final Consumer<RuntimeException> onFailure;
     private final ReplaySource source;
+    private final ReadContext context;
     private final Handover handover;
-    private final ResourceInquiry inquiry;
     private final OlderRecords olderRecords;
-    private final GatewayCounters counters;
     private final NanoClock clock;
     private volatile boolean hasClients;
-    private long replays;
+    private long admitted;
+    private long nowNs;
+    private long sweptNs;
+    private int sweepNext;
+    private int replays;
     private boolean isBusy;
 
-    /** Creates the agent, which closes {@code source} when it stops. */
+    /**
+     * Creates the agent, which closes {@code source} when it stops.
+     *
+     * @param handover for {@link #channelsMax} clients
+     */
     public ReplayAgent(
             final ReplaySource source,
             final Handover handover,
@@ -53,10 +71,17 @@ public final class ReplayAgent implements Agent {
         this.source = source;
         onFailure = source::report;
         this.handover = handover;
-        this.inquiry = inquiry;
         this.olderRecords = olderRecords;
-        this.counters = counters;
         this.clock = clock;
+        final int readersMax = (handover.channelsMax() - REPLAYS_MAX - REFUSED_CHANNELS_MAX) / 2;
+        context = new ReadContext(source, new Barrier(inquiry), counters, readersMax);
+        sweptNs = clock.nanoTime();
+        context.recordsSentNs = sweptNs;
+    }
+
+    /** Returns the most connected clients: for each session, one that fetches and one following replay. */
+    public static int channelsMax(final SessionLimits limits) {
+        return CHANNELS_MAX + 2 * Math.max(0, limits.sessionsMax() - REPLAYS_MAX);
     }
 
     @Override
@@ -69,16 +94,25 @@ public final class ReplayAgent implements Agent {
         return hasClients || handover.hasAdmitted() || olderRecords.isAnyWanted();
     }
 
+    /** Returns how long before the last duty cycle a client was last sent records. The agent's thread. */
+    public long sinceRecordsSentNs() {
+        return nowNs - context.recordsSentNs;
+    }
+
     @Override
     public int doWork() {
         if (!isBusy) {
             Background.wake();
         }
-        final long nowNs = clock.nanoTime();
-        source.closeRemoved(nowNs);
-        final int work = fetch() + admitClient() + serveClients(nowNs);
+        nowNs = clock.nanoTime();
+        final int work = readOlder()
+                + admitClient()
+                + source.doWork(nowNs, !connections.isEmpty())
+                + serveActive()
+                + sweep()
+                + context.barrier.poll();
         isBusy = work > 0;
-        hasClients = !clients.isEmpty();
+        publishCounts();
         return work;
     }
 
@@ -89,14 +123,15 @@ public final class ReplayAgent implements Agent {
 
     @Override
     public void onClose() {
-        while (!clients.isEmpty()) {
-            end(clients.size() - 1, SessionEnd.GATEWAY_CLOSED);
+        while (!connections.isEmpty()) {
+            end(connections.size() - 1, SessionEnd.GATEWAY_CLOSED);
         }
-        source.close();
+        publishCounts();
+        CloseHelper.closeAll(source, context);
     }
 
-    private int fetch() {
-        return olderRecords.fetch(source.stored(), onFailure);
+    private int readOlder() {
+        return olderRecords.fetch(source.index().stored(), onFailure);
     }
 
     private int admitClient() {
@@ -104,39 +139,74 @@ public final class ReplayAgent implements Agent {
         if (channel == null) {
             return 0;
         }
-        final boolean hasRoom = clients.size() < REPLAYS_MAX;
-        clients.add(new ReplayClient(channel, ++replays, hasRoom, source, inquiry));
-        counters.replays(clients.size());
+        final ReaderConnection connection = new ReaderConnection(channel, ++admitted, context, active);
+        connections.add(connection);
+        connection.activate();
         return 1;
     }
 
-    private int serveClients(final long nowNs) {
+    private int serveActive() {
         int work = 0;
-        // Oldest first, so that the client that has waited longest gets the next rate-limited reader.
         int i = 0;
-        while (i < clients.size()) {
-            final ReplayClient client = clients.get(i);
-            // Sessions wait for these fetches, so run them after each client.
-            work += client.doWork(nowNs) + fetch();
-            Background.rest();
-            final SessionEnd due = client.endDue(nowNs);
-            if (due == null) {
-                i++;
+        while (i < active.size()) {
+            final int served = active.get(i).doWork(nowNs);
+            if (served > 0) {
+                // Sessions wait for these reads, so run them after each client.
+                work += served + readOlder();
+                Background.rest();
+            }
+            if (active.get(i).tryDeactivate()) {
+                ArrayListUtil.fastUnorderedRemove(active, i);
             } else {
-                end(i, due);
-                work++;
+                i++;
             }
         }
         return work;
     }
 
-    private void end(final int index, final SessionEnd reason) {
-        final ReplayClient client = clients.remove(index);
-        CloseHelper.close(client);
-        if (client.refusal() != null) {
-            counters.countReplayRefused(client.refusal());
+    private int sweep() {
+        if (nowNs - sweptNs < SWEEP_INTERVAL_NS) {
+            return 0;
         }
-        counters.replays(clients.size());
-        handover.giveBack(client.channel(), reason);
+        sweptNs = nowNs;
+        int work = 0;
+        for (int left = Math.min(SWEEP_CONNECTIONS, connections.size()); left > 0; left--) {
+            sweepNext = (sweepNext == 0 ? connections.size() : Math.min(sweepNext, connections.size())) - 1;
+            work += visit(sweepNext);
+        }
+        return work;
+    }
+
+    private int visit(final int index) {
+        final ReaderConnection connection = connections.get(index);
+        final int work = connection.isActive() ? 0 : connection.doWork(nowNs);
+        final SessionEnd due = connection.endDue(nowNs);
+        if (due != null) {
+            end(index, due);
+            return 1;
+        }
+        if (work > 0) {
+            connection.activate();
+        }
+        return work;
+    }
+
+    private void end(final int index, final SessionEnd reason) {
+        final ReaderConnection connection = connections.get(index);
+        ArrayListUtil.fastUnorderedRemove(connections, index);
+        active.remove(connection);
+        handover.giveBack(connection.close(), reason);
+    }
+
+    /** Stores only changes, because the event loop reads these cache lines. */
+    private void publishCounts() {
+        if (hasClients == connections.isEmpty()) {
+            hasClients = !connections.isEmpty();
+        }
+        final int count = connections.size() - context.fetchConnections.used();
+        if (count != replays) {
+            replays = count;
+            context.counters.replays(count);
+        }
     }
 }

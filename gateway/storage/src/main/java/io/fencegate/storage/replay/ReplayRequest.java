@@ -1,97 +1,43 @@
 package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.ReplayModes;
-import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.wire.MessageHeaderDecoder;
-import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.ReplayDecoder;
 import io.fencegate.core.grant.ResourceName;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A decoded {@code Replay} request. As with every request, nothing is read before its length is checked.
+ * A valid {@code Replay} request.
  *
- * <p>The replay agent's thread; decoded once.
+ * @param name fills its buffer
+ * @param position the start position, or 0 for the oldest retained record
+ * @param token the first token, or 0 for any
+ * @param sequence the first sequence under that token
+ * @param mode one of {@link ReplayModes}
+ * @param wantsOffsets whether the client understands {@code ReplayOffset}
  */
-final class ReplayRequest {
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final ReplayDecoder replay = new ReplayDecoder();
-    private final UnsafeBuffer name = new UnsafeBuffer(new byte[WireLimits.NAME_LENGTH_MAX]);
-    private int nameLength;
-    private long clientId;
-    private long position;
-    private long token;
-    private long sequence;
-    private short mode;
+record ReplayRequest(DirectBuffer name, long position, long token, long sequence, int mode, boolean wantsOffsets) {
+    /** Returns null if the message is not a valid request. */
+    static ReplayRequest decode(final RequestHeader request) {
+        final UnsafeBuffer name = new UnsafeBuffer(0, 0);
+        if (!request.is(ReplayDecoder.TEMPLATE_ID, ReplayDecoder.BLOCK_LENGTH)
+                || !request.tryNextName(new byte[WireLimits.NAME_LENGTH_MAX], name)
+                || !request.isAtEnd()
+                || !ResourceName.isValid(name, 0, name.capacity())) {
+            return null;
+        }
+        final ReplayDecoder replay = new ReplayDecoder()
+                .wrap(request.buffer(), request.blockOffset(), request.blockLength(), request.version());
+        final int mode = replay.following() & ~ReplayModes.WITH_OFFSETS;
+        final ReplayRequest decoded = new ReplayRequest(
+                name, replay.position(), replay.token(), replay.sequence(), mode, mode != replay.following());
+        return decoded.isValid() ? decoded : null;
+    }
 
-    /** Returns false if the message is not a valid request. */
-    boolean decode(final DirectBuffer buffer, final int offset, final int length) {
-        if (length < WireLimits.HEADER_LENGTH) {
-            return false;
-        }
-        header.wrap(buffer, offset);
-        final int nameOffset =
-                WireLimits.HEADER_LENGTH + header.blockLength() + NameEncodingDecoder.varDataEncodingOffset();
-        nameLength = length - nameOffset;
-        if (header.schemaId() != ReplayDecoder.SCHEMA_ID
-                || !SchemaHistory.WIRE.reads(header.version())
-                || header.templateId() != ReplayDecoder.TEMPLATE_ID
-                || header.blockLength()
-                        != SchemaHistory.WIRE.blockLength(
-                                ReplayDecoder.TEMPLATE_ID, header.version(), ReplayDecoder.BLOCK_LENGTH)
-                || nameLength < 0
-                || !ResourceName.isValid(buffer, offset + nameOffset, nameLength)) {
-            return false;
-        }
-        replay.wrap(buffer, offset + WireLimits.HEADER_LENGTH, header.blockLength(), header.version());
-        clientId = replay.clientId();
-        position = replay.position();
-        token = replay.token();
-        sequence = replay.sequence();
-        mode = replay.following();
+    private boolean isValid() {
         final boolean isStartValid = token == 0 && sequence == 0 || token > 0 && sequence > 0;
-        if (position < 0
-                || !isStartValid
-                || mode > ReplayModes.FOLLOWING_WITH_PROGRESS
-                || replay.resourceLength() != nameLength) {
-            return false;
-        }
-        name.putBytes(0, buffer, offset + nameOffset, nameLength);
-        return true;
-    }
-
-    /** Returns whether a record is at or after the requested token and sequence. */
-    boolean isInRange(final long recordToken, final long recordSequence) {
-        return recordToken > token || recordToken == token && recordSequence >= sequence;
-    }
-
-    /** Returns whether a record has exactly the requested token and sequence. */
-    boolean isFirst(final long recordToken, final long recordSequence) {
-        return recordToken == token && recordSequence == sequence;
-    }
-
-    /** Returns whether the request names its first record by token and sequence. */
-    boolean hasFirst() {
-        return token != 0;
-    }
-
-    DirectBuffer name() {
-        return name;
-    }
-
-    int nameLength() {
-        return nameLength;
-    }
-
-    long clientId() {
-        return clientId;
-    }
-
-    /** Returns the start position, or 0 for the oldest retained record. */
-    long position() {
-        return position;
+        return position >= 0 && isStartValid && mode <= ReplayModes.FOLLOWING_WITH_PROGRESS;
     }
 
     boolean isFollowing() {
@@ -100,5 +46,14 @@ final class ReplayRequest {
 
     boolean wantsProgress() {
         return mode == ReplayModes.FOLLOWING_WITH_PROGRESS;
+    }
+
+    /** Returns whether the replay starts at the record that a read would return. */
+    boolean startsAtLast() {
+        return wantsProgress() && position == ReplayModes.POSITION_LAST;
+    }
+
+    boolean startsAtOldest() {
+        return position == 0 && token == 0;
     }
 }

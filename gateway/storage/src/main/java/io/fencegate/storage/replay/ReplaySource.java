@@ -1,16 +1,13 @@
 package io.fencegate.storage.replay;
 
-import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
-import io.fencegate.journal.JournalReader;
-import io.fencegate.journal.Replay;
-import io.fencegate.journal.StoredRecords;
-import io.fencegate.journal.disk.JournalDirectory;
-import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.session.Session;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -20,33 +17,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal as replays read it: from its files, as another process would, and only up to the durable position.
+ * The journal as readers see it: through its index, which this class keeps at the durable position.
  *
  * <p>The replay agent's thread.
  */
 public final class ReplaySource implements AutoCloseable {
-    /**
-     * The least time between opening two readers, which bounds the allocation caused by clients that reconnect in a
-     * loop.
-     */
-    static final long OPEN_INTERVAL_NS = 50_000_000L;
+    /** While nobody reads, records are indexed in batches at this interval, which leaves the cores to the writers. */
+    private static final long IDLE_INTERVAL_NS = 100_000_000L;
 
-    /** The interval at which files that retention has removed are closed. */
-    private static final long CLOSE_REMOVED_INTERVAL_NS = 10_000_000_000L;
+    /** The interval at which failures are retried, and the files that retention has removed are closed. */
+    private static final long HOUSEKEEPING_INTERVAL_NS = 1_000_000_000L;
 
     private static final int LOGGED_MAX = 100;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplaySource.class);
 
+    private final Waiters waiters = new Waiters();
+    private final Set<String> logged = new HashSet<>();
     private final Journal journal;
     private final Path directory;
     private final ErrorHandler errors;
     private final ReplayBounds bounds;
-    private final StoredRecords stored;
+    private final JournalIndex index;
     private Partition partition = Partition.WHOLE;
-    private long openedNs;
-    private long removedClosedNs;
-    private final Set<String> logged = new HashSet<>();
+    private boolean isBehind = true;
+    private long indexedNs;
+    private long housekeepingNs;
 
     /** Creates a single gateway's source, which sends records once they are durable at the given level. */
     public ReplaySource(
@@ -55,12 +51,13 @@ public final class ReplaySource implements AutoCloseable {
             final Durability durability,
             final ErrorHandler errors,
             final long nowNs) {
-        this(journal, directory, ReplayBounds.of(journal, durability), errors, nowNs);
+        this(journal, directory, 0, ReplayBounds.of(journal, durability), errors, nowNs);
     }
 
     /**
      * Creates a source without opening any file.
      *
+     * @param freeFloorBytes the disk reserve, which index files leave free
      * @param bounds how much of the journal may be sent
      * @param errors receives failures to read a record
      * @param nowNs the time of a monotonic clock
@@ -68,6 +65,7 @@ public final class ReplaySource implements AutoCloseable {
     public ReplaySource(
             final Journal journal,
             final Path directory,
+            final long freeFloorBytes,
             final ReplayBounds bounds,
             final ErrorHandler errors,
             final long nowNs) {
@@ -75,9 +73,49 @@ public final class ReplaySource implements AutoCloseable {
         this.directory = directory;
         this.errors = errors;
         this.bounds = bounds;
-        stored = journal.openStored();
-        openedNs = nowNs - OPEN_INTERVAL_NS;
-        removedClosedNs = nowNs;
+        index = new JournalIndex(journal, directory, freeFloorBytes, waiters);
+        housekeepingNs = nowNs;
+    }
+
+    /** Restricts reads to one partition's names, and returns this. Call it before the replay agent starts. */
+    public ReplaySource restrictTo(final Partition only) {
+        partition = only;
+        return this;
+    }
+
+    /**
+     * Does one step of indexing. Records that wake nobody do not count as work, so the thread backs off while they
+     * arrive, and indexes them in batches.
+     */
+    int doWork(final long nowNs, final boolean hasReaders) {
+        if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
+            housekeepingNs = nowNs;
+            index.retry();
+            tryRefresh();
+        }
+        if (hasReaders || isBehind || nowNs - indexedNs >= IDLE_INTERVAL_NS) {
+            indexedNs = nowNs;
+            // A member that does not lead learns of no confirmations. It has them all before it serves.
+            isBehind = index.advance(bounds.isServing() ? bounds.durablePosition() : journal.position());
+        }
+        return (isBehind ? 1 : 0) + index.buildMissing();
+    }
+
+    private boolean tryRefresh() {
+        try {
+            return index.refresh();
+        } catch (final UncheckedIOException unreadable) {
+            // The index starts again, and has the failure if that lasts.
+            return true;
+        }
+    }
+
+    JournalIndex index() {
+        return index;
+    }
+
+    Waiters waiters() {
+        return waiters;
     }
 
     /** Returns the last position that may be sent. */
@@ -85,53 +123,35 @@ public final class ReplaySource implements AutoCloseable {
         return bounds.durablePosition();
     }
 
-    /** Restricts replays to one partition's names, and returns this. Call it before the replay agent starts. */
-    public ReplaySource restrictTo(final Partition only) {
-        partition = only;
-        return this;
-    }
-
-    boolean contains(final DirectBuffer name, final int length) {
-        return partition.contains(name, 0, length);
+    /** Returns whether the index is loaded, and has only records that may be sent. */
+    boolean isReadable() {
+        return index.position() >= 0 && index.position() <= bounds.durablePosition();
     }
 
     boolean isServing() {
         return bounds.isServing();
     }
 
-    /** Periodically closes the files that retention has removed, to free their disk space. */
-    void closeRemoved(final long nowNs) {
-        if (nowNs - removedClosedNs >= CLOSE_REMOVED_INTERVAL_NS) {
-            removedClosedNs = nowNs;
-            stored.closeRemoved();
+    /** Returns whether offsets may be sent. */
+    boolean isNumbered() {
+        return index.isNumbered() && bounds.isNumbered();
+    }
+
+    /** Returns why a session may not read the name that fills a buffer, or null. */
+    Verdict refusalOf(final Session session, final DirectBuffer name) {
+        if (!session.mayUse(name, 0, name.capacity())) {
+            return Verdict.NOT_ALLOWED;
         }
+        return partition.contains(name, 0, name.capacity()) ? null : Verdict.WRONG_PARTITION;
     }
 
-    /** Returns the exception for a durable record that cannot be read. */
-    JournalCorruptException missing(final long position) {
-        return new JournalCorruptException(directory.toString(), position, "a durable record cannot be read");
-    }
-
-    boolean mayOpen(final long nowNs) {
-        return nowNs - openedNs >= OPEN_INTERVAL_NS;
-    }
-
-    /** Opens a reader of a resource's accepted records from a position on. */
-    JournalReader open(final String resource, final int handle, final long position, final long nowNs) {
-        openedNs = nowNs;
-        final Replay replay = Replay.of(directory).resource(resource);
-        return (handle == FenceTable.NO_HANDLE ? replay : replay.handle(handle))
-                .nameless()
-                .kinds(RecordView.Kind.WRITE_ACCEPTED)
-                .positions(position, Long.MAX_VALUE)
-                .open();
-    }
-
-    /** Returns the generation of the last record that retention has removed, or 0. */
-    long generationTrimmed() {
-        try (TrimmedHistory history = TrimmedHistory.open(new JournalDirectory(directory))) {
-            return history.checkpoint().generation();
+    /** Returns the verdict for a read that failed; or null if it is to be repeated, because retention moved files. */
+    Verdict verdictOf(final RuntimeException cause) {
+        if (tryRefresh()) {
+            return null;
         }
+        report(cause);
+        return cause instanceof JournalCorruptException ? Verdict.CORRUPT_PAYLOAD : Verdict.OVERLOADED;
     }
 
     /**
@@ -148,11 +168,6 @@ public final class ReplaySource implements AutoCloseable {
         }
     }
 
-    /** Returns the reader for records by locator. */
-    StoredRecords stored() {
-        return stored;
-    }
-
     long identity() {
         return journal.identity();
     }
@@ -163,6 +178,6 @@ public final class ReplaySource implements AutoCloseable {
 
     @Override
     public void close() {
-        stored.close();
+        index.close();
     }
 }

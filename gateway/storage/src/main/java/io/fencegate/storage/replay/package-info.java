@@ -1,2 +1,2 @@
-/** Internal: streams a resource's records from the journal to clients, on a separate thread. */
+/** Internal: serves fetches, lists and replays from the journal's index, on a separate thread. */
 package io.fencegate.storage.replay;

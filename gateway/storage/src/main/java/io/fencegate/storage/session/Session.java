@@ -135,6 +135,11 @@ public final class Session {
         return prefix.isBeginningOf(name, offset, length);
     }
 
+    /** Returns the prefix of the names that the session may use. */
+    public NamePrefix prefix() {
+        return prefix;
+    }
+
     /** Returns whether the session may use every name. */
     public boolean mayUseAll() {
         return prefix.isEmpty();

@@ -1,0 +1,59 @@
+package io.fencegate.storage.replay;
+
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wire.ListResourcesDecoder;
+import io.fencegate.core.access.NamePrefix;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** One {@code ListResources}, from its arrival to its response. The replay agent's thread. */
+final class ListRequest extends PendingRead {
+    private final UnsafeBuffer prefix = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer after = new UnsafeBuffer(0, 0);
+    private final ListPublisher publisher;
+    private final NamePrefix allowed;
+    private int countMax;
+
+    private ListRequest(final ReadContext context, final NamePrefix allowed) {
+        super(context.newReadPoint());
+        publisher = context.listPublisher;
+        this.allowed = allowed;
+    }
+
+    /** Returns null if the message is not a valid request. {@code allowed} is the session's prefix. */
+    static ListRequest decode(final RequestHeader request, final NamePrefix allowed, final ReadContext context) {
+        final ListRequest list = new ListRequest(context, allowed);
+        if (!request.is(ListResourcesDecoder.TEMPLATE_ID, ListResourcesDecoder.BLOCK_LENGTH)
+                || !request.tryNextName(new byte[WireLimits.NAME_LENGTH_MAX], list.prefix)
+                || !request.tryNextName(new byte[WireLimits.NAME_LENGTH_MAX], list.after)
+                || !request.isAtEnd()) {
+            return null;
+        }
+        final ListResourcesDecoder decoder = new ListResourcesDecoder()
+                .wrap(request.buffer(), request.blockOffset(), request.blockLength(), request.version());
+        list.correlationId = decoder.correlationId();
+        list.countMax = decoder.countMax();
+        list.readPoint.require(ReadPoint.Freshness.ACKNOWLEDGED);
+        return list.countMax < 0 ? null : list;
+    }
+
+    @Override
+    Outcome respond(final long nowNs) {
+        responseLength = publisher.page(correlationId, prefix, allowed, after, countMax);
+        return Outcome.ENCODED;
+    }
+
+    @Override
+    int encodeRefusal() {
+        return publisher.refusal(correlationId, refusal);
+    }
+
+    @Override
+    void wake() {
+        throw new IllegalStateException("a list does not wait for records");
+    }
+
+    @Override
+    void release() {
+        // Lists are not reused.
+    }
+}

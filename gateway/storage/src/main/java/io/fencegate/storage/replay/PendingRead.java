@@ -1,0 +1,38 @@
+package io.fencegate.storage.replay;
+
+import io.fencegate.core.grant.Verdict;
+
+/** A fetch or a list that has not had its response. The replay agent's thread. */
+abstract class PendingRead extends Waiters.Waiter {
+    /** What an attempt to respond has come to. */
+    enum Outcome {
+        /** The response is in the shared buffer. */
+        ENCODED,
+        /** It is to be tried again in the next duty cycle. */
+        DELAYED,
+        /** It waits for a record. */
+        PARKED
+    }
+
+    final ReadPoint readPoint;
+    long correlationId;
+
+    /** Null unless the request is to be refused. */
+    Verdict refusal;
+
+    /** Of the encoded response, without its header. */
+    int responseLength;
+
+    PendingRead(final ReadPoint readPoint) {
+        this.readPoint = readPoint;
+    }
+
+    /** Tries to encode the response from the index, which has reached the read point. Throws what the index throws. */
+    abstract Outcome respond(long nowNs);
+
+    /** Encodes the refusal, and returns its length without the header. */
+    abstract int encodeRefusal();
+
+    /** The response is sent, or the connection has ended. */
+    abstract void release();
+}

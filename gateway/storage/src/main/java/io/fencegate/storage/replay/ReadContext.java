@@ -1,0 +1,60 @@
+package io.fencegate.storage.replay;
+
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.storage.line.GatewayCounters;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * What all of the replay agent's connections share. A response is encoded when there is room to send it, so one buffer
+ * serves them all. Each kind of reader has its own quota, so followers never keep out a reader that catches up.
+ *
+ * <p>The replay agent's thread.
+ */
+final class ReadContext implements AutoCloseable {
+    /** The most fetches that wait for records, over all connections. */
+    static final int PARKED_MAX = 65_536;
+
+    final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(WireLimits.MESSAGE_LENGTH_MAX));
+    final RecordView record = new RecordView();
+    final ReplayPublisher replayPublisher = new ReplayPublisher(message);
+    final ArrayDeque<Fetch> freeFetches = new ArrayDeque<>();
+    final Quota boundedReplays = new Quota(ReplayAgent.REPLAYS_MAX);
+    final Quota parkedFetches = new Quota(PARKED_MAX);
+    final Quota followingReplays;
+    final Quota fetchConnections;
+    final ReplaySource source;
+    final Barrier barrier;
+    final GatewayCounters counters;
+    final FetchPublisher fetchPublisher;
+    final ListPublisher listPublisher;
+
+    /** When a client was last sent records. */
+    long recordsSentNs;
+
+    /** {@code readersMax} limits both the following replays and the connections for fetches. */
+    ReadContext(
+            final ReplaySource source, final Barrier barrier, final GatewayCounters counters, final int readersMax) {
+        this.source = source;
+        this.barrier = barrier;
+        this.counters = counters;
+        followingReplays = new Quota(readersMax);
+        fetchConnections = new Quota(readersMax);
+        fetchPublisher = new FetchPublisher(source, message);
+        listPublisher = new ListPublisher(source.index(), message);
+    }
+
+    ReadPoint newReadPoint() {
+        return new ReadPoint(source, barrier);
+    }
+
+    @Override
+    public void close() {
+        final ByteBuffer bytes = message.byteBuffer();
+        message.wrap(0, 0);
+        BufferUtil.free(bytes);
+    }
+}
