@@ -6,11 +6,13 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.codecs.ReplayModes;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayDecoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
+import io.fencegate.codecs.wire.ReplayOffsetEncoder;
 import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import io.fencegate.core.grant.PayloadCrc;
@@ -97,6 +99,15 @@ final class ScriptedReplays implements AutoCloseable {
         return bytes(buffer, progress.encodedLength());
     }
 
+    static byte[] offset(final long offset, final boolean isHistoryMissing) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final ReplayOffsetEncoder message = new ReplayOffsetEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .recordOffset(offset)
+                .isHistoryMissing((short) (isHistoryMissing ? 1 : 0));
+        return bytes(buffer, message.encodedLength());
+    }
+
     static byte[] ended(final Verdict verdict) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         final ReplayEndedEncoder ended = new ReplayEndedEncoder()
@@ -128,7 +139,7 @@ final class ScriptedReplays implements AutoCloseable {
                         if (header.wrap(buffer, offset).templateId() == ReplayDecoder.TEMPLATE_ID) {
                             replay.wrapAndApplyHeader(buffer, offset, header);
                             asked.add(replay.position());
-                            followed.add(replay.following() != 0);
+                            followed.add((replay.following() & ~ReplayModes.WITH_OFFSETS) != 0);
                         }
                         toSend = new ArrayDeque<>(script.remove());
                     },

@@ -447,8 +447,8 @@ public final class RecordReplay implements AutoCloseable {
         }
 
         @Override
-        public void onHistoryMissing() {
-            isHistoryMissing = true;
+        public void onHistory(final boolean isMissing) {
+            isHistoryMissing |= isMissing;
         }
 
         private RefusedException refusal(final Verdict verdict, final long positionFirst) {

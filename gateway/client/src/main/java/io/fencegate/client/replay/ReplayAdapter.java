@@ -101,9 +101,7 @@ final class ReplayAdapter implements FragmentHandler {
         }
         offsets.wrap(buffer, body, header.blockLength(), header.version());
         offsetNext = Math.max(offsets.recordOffset(), WireLimits.NO_OFFSET);
-        if (offsets.isHistoryMissing() != 0) {
-            responseHandler.onHistoryMissing();
-        }
+        responseHandler.onHistory(offsets.isHistoryMissing() != 0);
         return true;
     }
 

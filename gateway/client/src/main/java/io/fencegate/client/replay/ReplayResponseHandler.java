@@ -13,8 +13,8 @@ interface ReplayResponseHandler {
     /** Every requested record up to a position was sent. The other values are those of {@code ReplayProgress}. */
     void onProgress(long position, long positionEnd, long generationTrimmed);
 
-    /** The replay starts at the oldest retained record, and retention has removed earlier ones. */
-    default void onHistoryMissing() {}
+    /** Whether the replay starts at the oldest retained record, and retention has removed earlier ones. */
+    void onHistory(boolean isMissing);
 
     /** The replay is over: complete if the verdict is {@code FOUND}, otherwise refused. */
     void onEnded(Verdict verdict, long positionFirst);

@@ -83,6 +83,13 @@ class CrowdTest {
 
     @Test
     void whoComesBehindACrowdOfStrangersIsServedBeforeTheyAreAllTurnedAway() {
+        // The limit on readers follows the one on sessions.
+        alice.close();
+        fixture.closeGateway();
+        fixture.limits = fixture.limits.withSessionsMax(4);
+        fixture.launch();
+        alice = fixture.welcomed(ALICE);
+        alice.open("orders", T1);
         final int strangers = 2_000;
         final int turnedAway = strangers - ReplayAgent.CHANNELS_MAX;
         final LongArrayList asked = new LongArrayList();

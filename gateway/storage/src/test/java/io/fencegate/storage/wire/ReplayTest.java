@@ -341,7 +341,11 @@ class ReplayTest {
                 reader.sendReplay("orders", 0, 0, 0, true);
                 assertEquals("ReplayBegun", reader.reply().name);
             }
-            assertEquals(List.of("SESSION_LIMIT"), replay("orders", 0, 0, 0));
+            try (WireClient oneMore = fixture.replaying(false)) {
+                oneMore.sendReplay("orders", 0, 0, 0, true);
+                assertEquals("ReplayEnded SESSION_LIMIT", oneMore.reply().brief());
+            }
+            assertEquals(List.of("one", "FOUND"), replay("orders", 0, 0, 0), "followers have their own limit");
             assertEquals("WriteAccepted ACCEPTED", alice.write(0, T1, 2, "two").brief());
             for (final WireClient reader : flood) {
                 assertEquals("one", text(reader.reply()));
