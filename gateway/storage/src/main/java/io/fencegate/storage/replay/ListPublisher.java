@@ -27,8 +27,10 @@ final class ListPublisher {
     private static final int ENTRIES = WireLimits.RESOURCES_FIXED_LENGTH;
     private static final int ENTRY_LENGTH_MAX = ResourceEntries.HEAD_LENGTH + WireLimits.NAME_LENGTH_MAX;
 
-    /** A page ends early after this long, so that other readers do not wait for it. */
+    /** A page that has a few entries ends early after this long, so that other readers do not wait for it. */
     private static final long PAGE_NS = 10_000_000L;
+
+    private static final int PAGE_COUNT_MIN = 16;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ResourcesEncoder resources = new ResourcesEncoder();
@@ -64,7 +66,7 @@ final class ListPublisher {
             }
             final boolean isFull = count == countMax
                     || end + ENTRY_LENGTH_MAX > message.capacity()
-                    || count > 0 && System.nanoTime() - startNs > PAGE_NS;
+                    || count >= PAGE_COUNT_MIN && System.nanoTime() - startNs > PAGE_NS;
             final int entryEnd = isFull ? end : tryPut(log, end);
             if (entryEnd == end) {
                 return finish(correlationId, Verdict.FOUND, true, end);
