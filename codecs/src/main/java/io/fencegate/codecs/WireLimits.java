@@ -1,7 +1,5 @@
 package io.fencegate.codecs;
 
-import io.fencegate.codecs.packed.AppendRecords;
-import io.fencegate.codecs.packed.FetchedRecords;
 import io.fencegate.codecs.wire.AppendEncoder;
 import io.fencegate.codecs.wire.FetchedEncoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
@@ -65,12 +63,6 @@ public final class WireLimits {
         check(NAME_LENGTH_MAX < PAYLOAD_LENGTH_MAX, "a name is shorter than a message");
         check(HEADER_LENGTH + 128 + 2 * NAME_LENGTH_MAX <= SEQUENCER_MESSAGE_LENGTH_MAX, "a command is one fragment");
         check(WRITE_FIXED_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX, "the longest write is a message");
-        check(
-                APPEND_FIXED_LENGTH + AppendRecords.HEAD_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX,
-                "the longest record fits a part of a batch");
-        check(
-                FETCHED_FIXED_LENGTH + FetchedRecords.HEAD_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX,
-                "the longest record can be fetched");
     }
 
     private WireLimits() {}

@@ -111,6 +111,13 @@ class PackedListTest {
         assertEquals(-1, wrap(new FetchedRecords(), FetchedRecords.HEAD_LENGTH, WireLimits.PAYLOAD_LENGTH_MAX + 1));
     }
 
+    @Test
+    void theLongestRecordFitsAMessage() {
+        final int room = WireLimits.MESSAGE_LENGTH_MAX - WireLimits.PAYLOAD_LENGTH_MAX;
+        assertTrue(WireLimits.APPEND_FIXED_LENGTH + AppendRecords.HEAD_LENGTH <= room);
+        assertTrue(WireLimits.FETCHED_FIXED_LENGTH + FetchedRecords.HEAD_LENGTH <= room);
+    }
+
     private int wrap(final PackedList list, final int headLength, final int bodyLength) {
         buffer.putInt(headLength - Integer.BYTES, bodyLength);
         return list.wrap(buffer, 0, headLength + bodyLength);

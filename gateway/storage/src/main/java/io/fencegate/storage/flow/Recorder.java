@@ -54,9 +54,7 @@ public interface Recorder {
     long appendAccepted(WriteRequest write);
 
     /** Returns whether a batch of {@code count} records, with this many payload bytes in all, fits. */
-    default Room roomForBatch(final int count, final int payloadLength) {
-        return Room.NONE;
-    }
+    Room roomForBatch(int count, int payloadLength);
 
     /**
      * Journals all records of an accepted batch at consecutive positions, so that none is ever stored without the
@@ -65,14 +63,10 @@ public interface Recorder {
      * @param records of the whole batch, positioned before the first one
      * @return the last record's position
      */
-    default long appendBatch(final BatchHeader batch, final AppendRecords records) {
-        throw new UnsupportedOperationException("this recorder stores no batches");
-    }
+    long appendBatch(BatchHeader batch, AppendRecords records);
 
     /** Journals a trim, which may use the reserve for fences. Returns the record's position. */
-    default long appendTrimmed(final int handle, final long token, final long offsetBefore) {
-        throw new UnsupportedOperationException("this recorder stores no trims");
-    }
+    long appendTrimmed(int handle, long token, long offsetBefore);
 
     /** Journals a raised fence without a label or principal. {@link #logFence} follows. */
     void appendFenceRaised(int handle, OpenRequest open);

@@ -80,6 +80,7 @@ final class HouseRules {
 
     /** Packages that hold law: what is decided there depends on arguments alone. */
     static final List<String> PURE = List.of(
+            "codecs.packed",
             "core",
             "storage.session",
             "storage.flow",
