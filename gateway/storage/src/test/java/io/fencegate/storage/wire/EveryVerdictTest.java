@@ -61,6 +61,7 @@ class EveryVerdictTest {
             fillTheTable(bob);
             askTooMuchAtOnce(bob);
             comeInACrowd(fixture);
+            fetchAnotherIncarnation(fixture);
         }
         fixture.closeGateway();
         fixture.launch();
@@ -88,7 +89,8 @@ class EveryVerdictTest {
             openOutOfScope(partition);
         }
         // What a gateway says while it recovers is told by LineByHandTest, where that lasts as long as it shall.
-        assertEquals(EnumSet.complementOf(EnumSet.of(Verdict.RECOVERING)), met);
+        // Only a replicated gateway says UNSUPPORTED; see AppendAndTrimTest.
+        assertEquals(EnumSet.complementOf(EnumSet.of(Verdict.RECOVERING, Verdict.UNSUPPORTED)), met);
     }
 
     private void openOutOfScope(final WireFixture fixture) {
@@ -160,6 +162,15 @@ class EveryVerdictTest {
             meet(Verdict.SESSION_LIMIT, five.hello());
             meet(Verdict.FOUND, three.read("orders"));
             meet(Verdict.FOUND, four.read("orders"));
+        }
+    }
+
+    private void fetchAnotherIncarnation(final WireFixture fixture) {
+        try (FetchClient reader = new FetchClient(fixture.replaying(fixture.isUdp))) {
+            final String text =
+                    reader.fetch("orders", 0, fetch -> fetch.incarnation(999)).text();
+            assertEquals(Verdict.HISTORY_CHANGED.name(), text.split(" ")[0], text);
+            met.add(Verdict.HISTORY_CHANGED);
         }
     }
 
