@@ -77,7 +77,6 @@ public final class LockWriter {
         /** A {@link Request}; or a payload, until it is copied; or null for a deletion. */
         private Object content;
 
-        private long sequence;
         private long offeredNs;
 
         Write(final Object content, final Function<Receipt, T> result, final CompletableFuture<T> future) {
@@ -266,13 +265,13 @@ public final class LockWriter {
         if (hasPending() && newest() != null && newest().isBlockingAndConditional()) {
             return false;
         }
-        write.sequence = send(write.content);
-        if (write.sequence == OfferCode.TOO_LARGE) {
+        final long sequence = send(write.content);
+        if (sequence == OfferCode.TOO_LARGE) {
             throw write.content instanceof Batch batch
                     ? WriterErrors.tooLarge(session.grant(), batch, gateway)
                     : WriterErrors.tooLarge(session.grant(), ((byte[]) write.content).length, gateway);
         }
-        if (write.sequence < 0) {
+        if (sequence < 0) {
             return false;
         }
         write.content = write.content instanceof Request ? write.content : null;
@@ -412,7 +411,7 @@ public final class LockWriter {
 
     private FencegateException failureOfOldest(final WriteWindow window) {
         if (window.outcome() == WriteOutcome.TIMED_OUT) {
-            return unanswered(oldestPending());
+            return unansweredOldest();
         }
         if (window.outcome() == WriteOutcome.REFUSED) {
             return session.life().stopReason() == null
@@ -426,7 +425,7 @@ public final class LockWriter {
         final Write<?> write = oldestPending();
         // A full heap may have kept an offer from attaching its result. That caller got the error instead.
         if (write != null) {
-            final FencegateException failure = unanswered(write);
+            final FencegateException failure = unansweredOldest();
             if (timedOut == 0) {
                 loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, failure.getMessage());
             }
@@ -435,12 +434,14 @@ public final class LockWriter {
         timedOut++;
     }
 
-    private FencegateException unanswered(final Write<?> write) {
+    private FencegateException unansweredOldest() {
+        final Write<?> write = oldestPending();
         if (write.content instanceof Trim trim) {
             return WriterErrors.unansweredTrim(session.grant(), trim, gateway);
         }
-        final long first = write.sequence - (write.content instanceof Batch batch ? batch.count() - 1 : 0);
-        return WriteUnansweredException.ofHeldLock(resource(), token(), first, write.sequence, loop.noLeaderReport());
+        final long last = session.window().sequence(timedOut);
+        final long first = last - (write.content instanceof Batch batch ? batch.count() - 1 : 0);
+        return WriteUnansweredException.ofHeldLock(resource(), token(), first, last, loop.noLeaderReport());
     }
 
     private <T> void complete(final Write<T> write, final Receipt receipt, final FencegateException failure) {

@@ -408,6 +408,11 @@ public final class WriteWindow {
         return sequences[(int) head & mask];
     }
 
+    /** Returns the sequence of a write. The oldest write has the index 0. */
+    public long sequence(final int index) {
+        return sequences[(int) (head + index) & mask];
+    }
+
     /** {@return the oldest entry's request, or null for a plain write or a deletion} */
     public Request request() {
         return requestAt(head);
