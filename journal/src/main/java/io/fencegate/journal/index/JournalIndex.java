@@ -200,7 +200,6 @@ public final class JournalIndex implements AutoCloseable {
                 version++;
                 log.forget();
                 catalog.removeThrough(removed.positionStart());
-                stored.closeRemoved();
             }
             isApplied = true;
             return isChanged;

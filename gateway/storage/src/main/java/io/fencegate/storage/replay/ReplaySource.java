@@ -25,8 +25,11 @@ public final class ReplaySource implements AutoCloseable {
     /** While nobody reads, records are indexed in batches at this interval, which leaves the cores to the writers. */
     private static final long IDLE_INTERVAL_NS = 100_000_000L;
 
-    /** The interval at which failures are retried, and the files that retention has removed are closed. */
+    /** The interval at which failures are retried, and retention's changes are adopted. */
     private static final long HOUSEKEEPING_INTERVAL_NS = 1_000_000_000L;
+
+    /** The interval at which removed segments that were opened for a last record are closed, to free their space. */
+    private static final long CLOSE_REMOVED_INTERVAL_NS = 10_000_000_000L;
 
     private static final int LOGGED_MAX = 100;
 
@@ -43,6 +46,7 @@ public final class ReplaySource implements AutoCloseable {
     private boolean isBehind = true;
     private long indexedNs;
     private long housekeepingNs;
+    private long removedClosedNs;
 
     /** Creates a single gateway's source, which sends records once they are durable at the given level. */
     public ReplaySource(
@@ -75,6 +79,7 @@ public final class ReplaySource implements AutoCloseable {
         this.bounds = bounds;
         index = new JournalIndex(journal, directory, freeFloorBytes, waiters);
         housekeepingNs = nowNs;
+        removedClosedNs = nowNs;
     }
 
     /** Restricts reads to one partition's names, and returns this. Call it before the replay agent starts. */
@@ -92,6 +97,10 @@ public final class ReplaySource implements AutoCloseable {
             housekeepingNs = nowNs;
             index.retry();
             tryRefresh();
+        }
+        if (nowNs - removedClosedNs >= CLOSE_REMOVED_INTERVAL_NS) {
+            removedClosedNs = nowNs;
+            index.stored().closeRemoved();
         }
         if (hasReaders || isBehind || nowNs - indexedNs >= IDLE_INTERVAL_NS) {
             indexedNs = nowNs;

@@ -14,12 +14,11 @@ import com.sun.management.ThreadMXBean;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalRetention;
-import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.testsupport.Await;
-import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -168,10 +168,11 @@ class ReplayTest {
     }
 
     @Test
-    void whereACutHasTakenTheLastRecordTooAReplayEnds() throws IOException {
+    void whereACutHasTakenTheLastRecordTooAReplayEnds() {
         keepTheLastRecordAlone();
         fixture.closeGateway();
-        new JournalDirectory(fixture.journal()).deleteSegment(1, 1);
+        // As after an earlier release, which had no kept files and left that record in its segment.
+        IoUtil.delete(fixture.journal().resolve(KeptDirectory.NAME).toFile(), false);
         fixture.launch();
         assertEquals(List.of("TRIMMED"), replay("quiet", 0, 0, 0));
         try (WireClient reader = fixture.replaying(false)) {
