@@ -199,7 +199,8 @@ class JournalIndexTest implements IndexListener {
             resource.offsetTrimmed = Math.max(resource.offsetTrimmed, before);
             resource.positionKept = resource.positionKept == 0 ? position : resource.positionKept;
         } else if (kind == 2) {
-            final long last = rig.batch(journal, resource.handle, resource.token, resource.sequence + 1, 3, new byte[7]);
+            final long last =
+                    rig.batch(journal, resource.handle, resource.token, resource.sequence + 1, 3, new byte[7]);
             for (long position = last - 2; position <= last; position++) {
                 note(resource, position, 7);
             }
@@ -304,8 +305,8 @@ class JournalIndexTest implements IndexListener {
         assertEquals(all.subList(lost, all.size()), read);
         assertTrue(lost == 0 || all.get(lost - 1) <= index.positionStart());
         assertTrue(!fromOldest.isIncomplete() || lost > 0);
-        final boolean hasLostCurrent = !resource.log.isEmpty()
-                && !read.contains(resource.log.get(0).position());
+        final boolean hasLostCurrent =
+                !resource.log.isEmpty() && !read.contains(resource.log.get(0).position());
         assertTrue(fromOldest.isIncomplete() || !hasLostCurrent);
 
         for (int i = 0; i < 4 && !all.isEmpty(); i++) {
