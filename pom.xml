@@ -138,6 +138,10 @@
         <!-- Flags of those JVMs, and of the processes that tests start with the flags of their own JVM. Each lives for seconds,
              on two cores: the optimising compiler costs it more than it gives. -->
         <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djava.lang.Integer.IntegerCache.high=16384</test.jvm.flags>
+        <!-- A media driver fills its counters file at each start. This makes it 16 MiB instead of 46, for 16,384 counters. -->
+        <test.driver.flags>-Daeron.counters.buffer.length=2m</test.driver.flags>
+        <!-- Whether the short forms of chaos combined and chaos network run at the same time. -->
+        <tests.overlap>true</tests.overlap>
         <!-- Long forms run with -Pfull: tests tagged "full", and all cases of tests that read tests.full. -->
         <tests.full>false</tests.full>
         <tests.excluded>full</tests.excluded>
@@ -362,7 +366,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>${maven-failsafe-plugin.version}</version>
                     <configuration>
-                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
+                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -443,6 +447,8 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-path,-processing</arg>
                             <arg>-Werror</arg>
+                            <!-- StringBuilder instead of invokedynamic, whose linking costs each start of a JVM about 0.1 s. -->
+                            <arg>-XDstringConcat=inline</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>
@@ -451,7 +457,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
-                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
+                        <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
@@ -576,7 +582,7 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -608,6 +614,7 @@
                                 <include>io/fencegate/client/connection/*.java</include>
                                 <include>io/fencegate/client/error/*.java</include>
                                 <include>io/fencegate/client/lease/*.java</include>
+                                <include>io/fencegate/client/log/*.java</include>
                                 <include>io/fencegate/client/login/*.java</include>
                                 <include>io/fencegate/client/replay/*.java</include>
                                 <include>io/fencegate/core/grant/*.java</include>
@@ -673,6 +680,8 @@
             <properties>
                 <tests.full>true</tests.full>
                 <tests.excluded/>
+                <tests.overlap>false</tests.overlap>
+                <test.driver.flags/>
                 <test.fork.timeout>3600</test.fork.timeout>
             </properties>
         </profile>
