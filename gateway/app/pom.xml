@@ -333,6 +333,8 @@
                             <goal>verify</goal>
                         </goals>
                         <configuration>
+                            <!-- This starts the two longest classes first. -->
+                            <runOrder>reversealphabetical</runOrder>
                             <systemPropertyVariables>
                                 <distribution.version>${project.version}</distribution.version>
                             </systemPropertyVariables>

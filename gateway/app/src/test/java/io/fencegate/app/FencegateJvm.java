@@ -1,6 +1,7 @@
 package io.fencegate.app;
 
 import io.fencegate.testsupport.Jvm;
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,27 +9,40 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
  * The command line of {@code fencegate} in a child JVM. The tests start more than a hundred, so they share a class data
- * archive, which saves a quarter of each start. The first test that needs the archive creates it in {@code target}.
+ * archive, which saves almost half of each start. The first test that needs the archive creates it in {@code target}.
  */
 public final class FencegateJvm {
     private static final Path DIRECTORY = Path.of("target", "test-class-data").toAbsolutePath();
     private static final Path ARCHIVE = DIRECTORY.resolve("archive");
 
-    /** An archive covers only jars, and they must come first on the class path. */
-    private static final String JARS = classPath(true);
+    /** An archive covers only jars, so this one holds the product's classes that the build has not packaged yet. */
+    private static final Path UNPACKAGED = DIRECTORY.resolve("unpackaged.jar");
 
+    private static final String JARS = UNPACKAGED + File.pathSeparator + classPath(true);
+
+    /** The archived jars must come first. */
     private static final String CLASS_PATH = JARS + File.pathSeparator + classPath(false);
 
     /** The JVM ignores an archive that does not fit. Start-up code runs too briefly to repay its compilation. */
     private static final List<String> FLAGS =
             List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xshare:auto", "-XX:CompileThresholdScaling=4");
+
+    /** A gateway preallocates two segments, which at the default length is a fifth of its start-up. */
+    private static final List<String> SETTINGS =
+            Boolean.getBoolean("tests.full") ? List.of() : List.of("-Dfencegate.journal.segment.length=4m");
 
     private static boolean hasArchive;
 
@@ -43,7 +57,7 @@ public final class FencegateJvm {
         return Jvm.command(
                 CLASS_PATH,
                 Fencegate.class,
-                Stream.concat(FLAGS.stream(), Stream.of(flags)).toList());
+                Stream.of(FLAGS, SETTINGS, List.of(flags)).flatMap(List::stream).toList());
     }
 
     /** The file lock keeps out the other test JVMs. */
@@ -52,10 +66,14 @@ public final class FencegateJvm {
         try (FileChannel lock =
                 FileChannel.open(Path.of(DIRECTORY + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
-            if (Files.notExists(keyFile) || !Files.readString(keyFile).equals(key())) {
+            final Map<String, Path> classes = unpackagedClasses();
+            final String key = key(classes.values());
+            if (Files.notExists(keyFile) || !Files.readString(keyFile).equals(key)) {
                 IoUtil.delete(DIRECTORY.toFile(), false);
-                createArchive(Files.createDirectory(DIRECTORY).resolve("classes"));
-                Files.writeString(keyFile, key());
+                Files.createDirectory(DIRECTORY);
+                pack(classes);
+                createArchive(DIRECTORY.resolve("classes"));
+                Files.writeString(keyFile, key);
             }
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
@@ -65,12 +83,38 @@ public final class FencegateJvm {
         }
     }
 
+    /** Returns the product's class files in directories of the class path, by their names in a jar. */
+    private static Map<String, Path> unpackagedClasses() throws IOException {
+        final Map<String, Path> classes = new TreeMap<>();
+        for (final String entry : classPath(false).split(File.pathSeparator)) {
+            final Path root = Path.of(entry);
+            if (root.endsWith("classes")) {
+                try (Stream<Path> files = Files.walk(root)) {
+                    files.filter(file -> file.toString().endsWith(".class"))
+                            .forEach(file ->
+                                    classes.putIfAbsent(root.relativize(file).toString(), file));
+                }
+            }
+        }
+        return classes;
+    }
+
+    private static void pack(final Map<String, Path> classes) throws IOException {
+        try (JarOutputStream jar =
+                new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(UNPACKAGED)), new Manifest())) {
+            for (final Map.Entry<String, Path> entry : classes.entrySet()) {
+                jar.putNextEntry(new JarEntry(entry.getKey()));
+                Files.copy(entry.getValue(), jar);
+            }
+        }
+    }
+
     /** Archives the classes that {@code up} loads. */
     private static void createArchive(final Path classList) throws IOException, InterruptedException {
         final Path state = DIRECTORY.resolve("state");
         final List<String> up =
                 Jvm.command(CLASS_PATH, Fencegate.class, List.of("-XX:DumpLoadedClassList=" + classList));
-        up.addAll(List.of("up", "--nodes=1", "--attached", "--dir=" + state));
+        up.addAll(List.of("up", "--nodes=1", "--attached", "--dir=" + state, "--set=journal.segment.length=1m"));
         final Process process = new ProcessBuilder(up)
                 .redirectError(DIRECTORY.resolve("up.log").toFile())
                 .start();
@@ -88,10 +132,11 @@ public final class FencegateJvm {
                 .waitFor();
     }
 
-    /** What the JVM compares before it uses an archive. */
-    private static String key() {
-        return Stream.of((Jvm.JAVA + File.pathSeparator + JARS).split(File.pathSeparator))
-                .map(File::new)
+    /** Changes with any file that the archive is made of. */
+    private static String key(final Collection<Path> classes) {
+        final Stream<String> jars =
+                Stream.of((Jvm.JAVA + File.pathSeparator + classPath(true)).split(File.pathSeparator));
+        return Stream.concat(jars.map(File::new), classes.stream().map(Path::toFile))
                 .map(file -> file + " " + file.length() + " " + file.lastModified())
                 .collect(Collectors.joining("\n"));
     }

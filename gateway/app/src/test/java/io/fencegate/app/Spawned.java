@@ -17,10 +17,6 @@ import java.util.concurrent.TimeUnit;
 final class Spawned implements AutoCloseable {
     private static final long END_TIMEOUT_SECONDS = 60;
 
-    /** A gateway preallocates two segments, which at the default length is a fifth of its start-up. */
-    private static final String[] FLAGS =
-            Boolean.getBoolean("tests.full") ? new String[0] : new String[] {"-Dfencegate.journal.segment.length=4m"};
-
     private final Process process;
     private final BufferedReader out;
     private final Path err;
@@ -44,7 +40,7 @@ final class Spawned implements AutoCloseable {
     static Spawned startUnder(
             final List<String> wrapper, final Path directory, final Map<String, String> variables, final String... args)
             throws IOException {
-        return startUnder(wrapper, FencegateJvm.command(FLAGS), directory, variables, args);
+        return startUnder(wrapper, FencegateJvm.command(), directory, variables, args);
     }
 
     /** Like the other form, with another command line for the JVM. */
