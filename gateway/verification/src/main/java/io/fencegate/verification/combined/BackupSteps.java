@@ -49,7 +49,7 @@ final class BackupSteps {
     /** A backup that is paused before it copies segments, while a checkpoint and retention remove those it chose. */
     void backUpAcrossRetention() {
         final Gateway.Node node = servers.anyNode();
-        product.finish(servers.startCheckpoint(node.journal())).requireSuccess();
+        servers.checkpoint(node);
         partition.awaitWrites(2 * WRITES_PER_SEGMENT);
         final long acknowledged = partition.model().positionLast();
         final Invocation backup = start(node);
@@ -174,12 +174,11 @@ final class BackupSteps {
 
     private String restoreInto(final Gateway gateway, final Path backup) {
         return product.run(
-                        "restore",
-                        backup,
-                        List.of("--json", "--timeout", "1m"),
-                        List.of("--sequencer", "0=" + Product.SEQUENCER),
-                        List.of("--dir", gateway.nodes().get(0).disk().root()),
-                        gateway.options())
-                .out();
+                "restore",
+                backup,
+                List.of("--json", "--timeout", "1m"),
+                List.of("--sequencer", "0=" + Product.SEQUENCER),
+                List.of("--dir", gateway.nodes().get(0).disk().root()),
+                gateway.options());
     }
 }

@@ -84,8 +84,10 @@ public final class CombinedCommand extends IsolatedCommand {
         Deployment.mountRoot();
         Shell.run("ip", "link", "set", "lo", "up");
         final Path home = Deployment.ROOT.resolve("product");
-        final Installation installation =
-                new Installation(home, checkout == null ? Installation.checkout() : checkout, true);
+        final Installation installation = new Installation(
+                home,
+                checkout == null ? Installation.checkout() : checkout,
+                isQuickCheck() ? Installation.Kind.QUICK_LINKED : Installation.Kind.QUICK);
         final long fromNs = System.nanoTime();
 
         final Totals totals = new Totals();
@@ -103,6 +105,11 @@ public final class CombinedCommand extends IsolatedCommand {
         return ExitCode.DONE;
     }
 
+    /** The short round on this checkout is part of every build, so it saves JVM starts where it can. */
+    private boolean isQuickCheck() {
+        return minutes == null && checkout == null;
+    }
+
     private void runRound(
             final Installation installation, final String aeronDirectory, final long roundSeed, final Totals totals) {
         // The first numbers of Random differ little between neighbouring seeds.
@@ -111,7 +118,7 @@ public final class CombinedCommand extends IsolatedCommand {
         terminal().printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = Deployment.ROOT.resolve("round" + roundSeed);
         Shell.run("mkdir", root.toString());
-        final Product product = new Product(installation, root);
+        final Product product = new Product(installation, root, isQuickCheck());
         try {
             new Round(terminal(), product, aeronDirectory, plan, random).run(totals);
         } catch (final RuntimeException failed) {

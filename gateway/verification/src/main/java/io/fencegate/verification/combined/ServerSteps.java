@@ -38,7 +38,11 @@ final class ServerSteps {
     }
 
     void checkpoint() {
-        product.finish(startCheckpoint(anyNode().journal())).requireSuccess();
+        checkpoint(anyNode());
+    }
+
+    void checkpoint(final Gateway.Node node) {
+        product.run("journal", "checkpoint", node.journal());
     }
 
     /** Starts to remove the history before a position. */
@@ -49,8 +53,9 @@ final class ServerSteps {
 
     void retain() {
         final long before = 1 + random.nextLong(partition.model().positionLast());
+        partition.model().allowTrim(before);
         for (final Gateway.Node node : oneOrAllNodes()) {
-            product.finish(startRetention(node.journal(), before)).requireSuccess();
+            product.run("journal", "retain", node.journal(), "--before", before);
         }
     }
 

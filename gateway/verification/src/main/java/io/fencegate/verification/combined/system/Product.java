@@ -1,7 +1,11 @@
 package io.fencegate.verification.combined.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fencegate.app.Fencegate;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
@@ -9,9 +13,14 @@ import io.fencegate.app.process.ChildProcess;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.network.host.Installation;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -30,14 +39,25 @@ public final class Product {
     private final Installation installation;
     private final Path root;
     private final AtomicInteger commands;
+    private final boolean runsInProcess;
 
-    /** Creates a seal key in the existing directory that holds all files of a round. */
-    public Product(final Installation installation, final Path root) {
-        this(installation, root, new AtomicInteger());
+    /**
+     * Creates a seal key in the existing directory that holds all files of a round.
+     *
+     * @param runsInProcess whether {@link #run} and {@link #verify} call the commands in this JVM, which requires that
+     *     the installation is this JVM's own build
+     */
+    public Product(final Installation installation, final Path root, final boolean runsInProcess) {
+        this(installation, root, runsInProcess, new AtomicInteger());
         SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
-    private Product(final Installation installation, final Path root, final AtomicInteger commands) {
+    private Product(
+            final Installation installation,
+            final Path root,
+            final boolean runsInProcess,
+            final AtomicInteger commands) {
+        this.runsInProcess = runsInProcess;
         this.installation = installation;
         this.root = root;
         this.commands = commands;
@@ -45,7 +65,7 @@ public final class Product {
 
     /** Returns a product with the same files and a supervisor of its own. */
     public Product forOtherThread() {
-        return new Product(installation, root, commands);
+        return new Product(installation, root, runsInProcess, commands);
     }
 
     /** Returns the directory that holds all files. */
@@ -76,21 +96,44 @@ public final class Product {
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
         final String name = "command" + commands.incrementAndGet() + "-" + args[0];
-        final List<String> command =
-                launcher(Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg)));
+        final List<String> command = launcher(expand(args));
         return new Invocation(
                 "fencegate " + Stream.of(args).map(Object::toString).toList(),
                 ChildProcess.startCommand(name, root.resolve("log"), command),
                 root.resolve("log").resolve(name + ".log"));
     }
 
-    /** Runs a command that must succeed. */
-    public Invocation run(final Object... args) {
-        return finish(start(args)).requireSuccess();
+    /** Runs a command that must succeed, and returns its standard output. */
+    public String run(final Object... args) {
+        if (!runsInProcess) {
+            return finish(start(args)).requireSuccess().out();
+        }
+        final String[] words = expand(args).map(Object::toString).toArray(String[]::new);
+        final String description = "fencegate " + List.of(words);
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final Terminal terminal = new Terminal(
+                InputStream.nullInputStream(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                Map.of());
+        // On a thread of its own, so that the servers stay supervised and the time limit applies.
+        final CompletableFuture<Integer> exitCode =
+                CompletableFuture.supplyAsync(() -> Fencegate.run(terminal, words), Product::startDaemon);
+        await(description + " to end", exitCode::isDone);
+        if (exitCode.join() != 0) {
+            throw violation(description + " exited with " + exitCode.join() + ": " + out.toString(UTF_8) + " "
+                    + err.toString(UTF_8));
+        }
+        return out.toString(UTF_8);
     }
 
     /** Runs {@code audit --verify} on journals or backups, a few at a time. Each must pass. */
     public void verify(final List<Path> directories) {
+        if (runsInProcess) {
+            directories.forEach(directory -> run("audit", "--verify", directory));
+            return;
+        }
         for (int from = 0; from < directories.size(); from += AUDITS_AT_ONCE) {
             directories.stream()
                     .skip(from)
@@ -120,6 +163,16 @@ public final class Product {
     /** Returns the exception for a failed check. */
     public static CommandException violation(final String problem) {
         return new CommandException(ExitCode.VIOLATION, problem);
+    }
+
+    private static void startDaemon(final Runnable command) {
+        final Thread thread = new Thread(command, "command");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static Stream<?> expand(final Object... args) {
+        return Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg));
     }
 
     private List<String> launcher(final Stream<?> args) {

@@ -46,7 +46,10 @@ public final class Deployment {
         this.size = size;
         mountRoot();
         network = new Network(size);
-        installation = new Installation(ROOT.resolve("product"), Installation.checkout(), isShortRun);
+        installation = new Installation(
+                ROOT.resolve("product"),
+                Installation.checkout(),
+                isShortRun ? Installation.Kind.QUICK_LINKED : Installation.Kind.AS_SHIPPED);
         SealKeyFile.create(DataDirectory.sealKey(ROOT));
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));

@@ -9,33 +9,50 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A copy of the built product, laid out as the distribution is, so that a rebuild of the checkout cannot disturb a run. */
+/** The built product, laid out as the distribution is. */
 public final class Installation {
-    /** For servers that live for seconds, the optimising compiler costs more than it gives. */
-    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+    /**
+     * For servers that live for seconds, the optimising compiler costs more than it gives. A media driver fills its
+     * counters file at each start, and needs only a fraction of the default length.
+     */
+    private static final String QUICK_FLAGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
 
     private final Path home;
     private final String cache;
     private final String jvmFlags;
 
-    /**
-     * Copies launcher, jars and profiles of a built checkout into a new directory. The loopback interface must be up.
-     *
-     * @param startsOften whether to tune the JVMs for start-up, instead of running them as shipped
-     */
-    public Installation(final Path home, final Path checkout, final boolean startsOften) {
+    /** How the product is installed and started. */
+    public enum Kind {
+        /** A copy, which a rebuild of the checkout cannot disturb, with the shipped JVM flags. */
+        AS_SHIPPED,
+        /** A copy whose JVMs are tuned for start-up. */
+        QUICK,
+        /** Tuned for start-up, on the checkout's own jars, so that short runs share one class data archive. */
+        QUICK_LINKED
+    }
+
+    /** Installs launcher, jars and profiles of a built checkout in a new directory. The loopback interface must be up. */
+    public Installation(final Path home, final Path checkout, final Kind kind) {
         this.home = home;
         copy(checkout, home);
-        if (startsOften) {
-            cache = "";
-            jvmFlags = QUICK_COMPILER_ONLY + " "
-                    + ClassData.create(
-                            home, (flags, args) -> command(QUICK_COMPILER_ONLY + " " + flags, List.of(), args));
+        final String jars =
+                checkout.toAbsolutePath().resolve("gateway/app/target/lib").toString();
+        if (kind == Kind.QUICK_LINKED) {
+            Shell.run("ln", "-s", jars, home.toString());
         } else {
+            Shell.run("cp", "-r", jars, home.toString());
+        }
+        if (kind == Kind.AS_SHIPPED) {
             cache = home.resolve("cache").toString();
             jvmFlags = "";
             // The first start builds the class data archive that all later starts share.
             Shell.run(command(List.of(), List.of("--version")).toArray(String[]::new));
+        } else {
+            final ClassData classData =
+                    kind == Kind.QUICK ? new ClassData(home, home.resolve("lib")) : ClassData.of(checkout);
+            classData.update();
+            cache = "";
+            jvmFlags = QUICK_FLAGS + " " + classData.flags();
         }
     }
 
@@ -46,7 +63,6 @@ public final class Installation {
                 "-t",
                 home.resolve("bin").toString(),
                 checkout.resolve("fencegate").toString());
-        Shell.run("cp", "-r", checkout.resolve("gateway/app/target/lib").toString(), home.toString());
         Shell.run(
                 "mkdir", home.resolve("tuning").toString(), home.resolve("tmp").toString());
         Shell.run(
@@ -59,17 +75,13 @@ public final class Installation {
 
     /** Returns the command line that runs the launcher with further environment variables. */
     public List<String> command(final List<String> environment, final List<String> args) {
-        return command(jvmFlags, environment, args);
-    }
-
-    private List<String> command(final String flags, final List<String> environment, final List<String> args) {
         final Path temporary = home.resolve("tmp");
         final List<String> command = new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + temporary,
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "FENCEGATE_CACHE=" + cache,
-                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + flags + " "
+                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + jvmFlags + " "
                         + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "")));
         command.addAll(environment);
         command.add(home.resolve("bin/fencegate").toString());
