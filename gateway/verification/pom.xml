@@ -16,6 +16,8 @@
     <properties>
         <!-- One more than elsewhere: nothing is tested beside this module, and half of its classes wait for leases and networks. -->
         <test.forks>3</test.forks>
+        <!-- For the JVMs that tests start, which inherit these flags; see SharedClassData. Warnings stay off standard output. -->
+        <test.archive.flags>-XX:SharedArchiveFile=${root.directory}/gateway/app/target/servers.jsa -Xlog:disable -Xlog:all=warning:stderr</test.archive.flags>
     </properties>
 
     <dependencies>
@@ -150,10 +152,11 @@
                 <configuration>
                     <!-- Stories, simulator and resilience, which take longest, come first: else one JVM ends long before the other. -->
                     <runOrder>reversealphabetical</runOrder>
+                    <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.driver.flags} ${test.archive.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                 </configuration>
             </plugin>
             <plugin>
-                <!-- What compares times needs the cores for itself. -->
+                <!-- One JVM, in which JUnit overlaps the two chaos runs, and gives FloodsIT the cores for itself. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <executions>
@@ -166,7 +169,10 @@
                         <configuration>
                             <forkCount>1</forkCount>
                             <!-- Behind each flood the driver has to notice that its clients are gone: by default that takes seconds. -->
-                            <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
+                            <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.archive.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
+                            <systemPropertyVariables>
+                                <junit.jupiter.execution.parallel.enabled>${tests.overlap}</junit.jupiter.execution.parallel.enabled>
+                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>

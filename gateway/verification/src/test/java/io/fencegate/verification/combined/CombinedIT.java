@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.network.host.Network;
@@ -11,8 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code chaos combined}: its short round, or a round of random steps with {@code -Pfull}. */
+@Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(SharedClassData.class)
 class CombinedIT {
     @Test
     @Timeout(value = 14, unit = TimeUnit.MINUTES)

@@ -3,13 +3,16 @@ package io.fencegate.verification.diskfull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code chaos diskfull}, as it is. */
+@ExtendWith(SharedClassData.class)
 class DiskfullTest {
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)

@@ -8,6 +8,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,11 +19,15 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The short form of {@code chaos floods}: verdicts, journal and memory, and a neighbour that is not starved. It runs behind all
  * other tests, and alone: what they begin or end between two blocks would be taken for the flood's doing.
  */
+@Isolated
+@ExtendWith(SharedClassData.class)
 class FloodsIT {
     private static final List<Flood> FLOODS = TestForm.IS_FULL ? List.of(Flood.values()) : List.of(Flood.GARBAGE);
 

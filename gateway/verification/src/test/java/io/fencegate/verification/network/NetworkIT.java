@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import java.util.List;
@@ -11,8 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code chaos network} with three members: a few faults, or every kind with {@code -Pfull}. */
+@Execution(ExecutionMode.CONCURRENT)
+@ExtendWith(SharedClassData.class)
 class NetworkIT {
     private static final List<String> SHORT_FORM = List.of(
             "kill/leader",

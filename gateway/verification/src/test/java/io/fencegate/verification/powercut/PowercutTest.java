@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
@@ -11,8 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code chaos powercut}. */
+@ExtendWith(SharedClassData.class)
 class PowercutTest {
     private static final Pattern LOST = Pattern.compile("durability=(\\w+) .*acknowledged=(\\d+) lost=(\\d+)");
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.load.Workload;
@@ -14,8 +15,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A disk that tells of a real I/O error when it is to flush: nothing is tried again. */
+@ExtendWith(SharedClassData.class)
 class WornDiskTest {
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)

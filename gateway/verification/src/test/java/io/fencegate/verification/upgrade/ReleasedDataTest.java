@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
+import io.fencegate.verification.SharedClassData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A directory that the first release wrote, as {@code released/record} describes, opens whole. */
+@ExtendWith(SharedClassData.class)
 class ReleasedDataTest {
     @TempDir
     private Path directory;

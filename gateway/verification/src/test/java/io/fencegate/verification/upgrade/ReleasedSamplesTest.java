@@ -13,6 +13,7 @@ import io.fencegate.client.file.FileVersion;
 import io.fencegate.client.file.StaleFileTokenException;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
+import io.fencegate.verification.SharedClassData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What release ba6cda11 stored, as {@code released/ba6cda11/record-data} describes, opens whole and goes on working. */
+@ExtendWith(SharedClassData.class)
 class ReleasedSamplesTest {
     @TempDir
     private Path directory;

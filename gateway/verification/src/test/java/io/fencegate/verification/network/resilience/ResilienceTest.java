@@ -3,6 +3,7 @@ package io.fencegate.verification.network.resilience;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * written to {@code target/resilience.md}, and not asserted.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedClassData.class)
 class ResilienceTest {
     /** One fault each of a client, the gateway and the sequencer. */
     private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
