@@ -48,7 +48,7 @@ final class PageInterpreter implements AutoCloseable {
     PageInterpreter(final Path directory) throws IOException {
         this.directory = directory;
         final Path program = Files.createDirectories(directory.resolve("bin")).resolve("fencegate");
-        Files.writeString(program, "#!/bin/sh\nexec " + String.join(" ", FencegateJvm.command()) + " \"$@\"\n");
+        Files.writeString(program, "#!/bin/sh\nexec '" + String.join("' '", FencegateJvm.command()) + "' \"$@\"\n");
         if (!program.toFile().setExecutable(true)) {
             throw new IOException("not executable: " + program);
         }
