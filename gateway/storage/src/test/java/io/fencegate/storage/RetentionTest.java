@@ -13,6 +13,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.storage.durability.CheckpointAgent;
+import io.fencegate.storage.durability.CheckpointCounters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -38,6 +39,17 @@ class RetentionTest implements RecoveryHandler {
     private final UnsafeBuffer payload = new UnsafeBuffer(ByteBuffer.allocateDirect(60_000));
     private final List<Throwable> errors = new ArrayList<>();
     private long nowNs;
+    private final CheckpointCounters counters = new CheckpointCounters() {
+        @Override
+        public void countMissedCheckpoint() {
+            missed++;
+        }
+
+        @Override
+        public void kept(final long keptLength, final long retainedLength) {
+            // CheckpointAgentTest checks these.
+        }
+    };
     private int missed;
     private int sequence = 1;
 
@@ -60,7 +72,7 @@ class RetentionTest implements RecoveryHandler {
                 new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(0, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, () -> missed++, errors::add, () -> nowNs);
+                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             final Path checkpoint = temporary.resolve("checkpoint-000000000001");
             final Path aside = temporary.resolve("found");
@@ -87,7 +99,7 @@ class RetentionTest implements RecoveryHandler {
                 new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(2 << 20, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, () -> missed++, errors::add, () -> nowNs);
+                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             final byte[] before = Files.readAllBytes(temporary.resolve("checkpoint-000000000001"));
             nowNs += TimeUnit.MINUTES.toNanos(1);
@@ -109,7 +121,7 @@ class RetentionTest implements RecoveryHandler {
         final JournalDirectory directory = new JournalDirectory(temporary);
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, () -> missed++, errors::add, () -> nowNs);
+                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             work(agent);
             final int messageHeaderOffset = 10;
@@ -137,7 +149,7 @@ class RetentionTest implements RecoveryHandler {
                 .withRetained(1 << 20, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(full, this)) {
             assertTrue(journal.isDiskFull());
-            work(new CheckpointAgent(journal, full, () -> missed++, errors::add, () -> nowNs));
+            work(new CheckpointAgent(journal, full, counters, errors::add, () -> nowNs));
             assertEquals(0, missed);
             assertEquals(List.of(4), new JournalDirectory(temporary).segments(1));
         }
@@ -158,7 +170,7 @@ class RetentionTest implements RecoveryHandler {
         sequence = 1;
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, () -> missed++, errors::add, () -> nowNs);
+                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             assertEquals(0, agent.doWork(), "too early");
             nowNs += TimeUnit.MINUTES.toNanos(1);
