@@ -19,7 +19,7 @@ VARIABLES
     synced,      \* the position up to which the journal survives power loss
     generation,
     fence,       \* durable at once, like the fence log
-    retention,   \* its step, its checkpoint, and the positions that it is about to remove
+    retention,   \* its step, its checkpoint, what it is about to remove, and whether a mark has stopped it
     removed,     \* the positions that retention has removed
     cursor,      \* the standby as a reader
     holder,      \* the standby as a writer
@@ -59,30 +59,28 @@ Add(j, kind, before, saved) ==
 
 Room(n) == Len(journal) + n <= RecordsMax
 
-(* What a reader is given, if the positions in `gone` cannot be read. *)
+(* What a reader is given. *)
 
-FirstOffset(gone) ==
+FirstOffset ==
     LET log == Log(journal)
-        stored == Max({i \in DOMAIN log : log[i] \in gone})
+        stored == Max({i \in DOMAIN log : log[i] \in removed})
         trimmed == Trimmed(journal)
     IN IF stored <= trimmed THEN trimmed
        ELSE IF stored < Len(log) /\ At(stored).kind = "batch end" /\ ~(Broken = "a batch's remnant is hidden")
             THEN stored + 1 ELSE stored
 
-Hidden == IF Broken = "retention commits before it looks for marks" THEN removed ELSE removed \cup retention.doomed
-
 \* Whether a reader without a state can build one.
-IsRecoverable(gone) ==
-    LET first == FirstOffset(gone)
+IsRecoverable ==
+    LET first == FirstOffset
     IN first = 0 \/ (first + 1 < NextOffset /\ At(first).kind = "first chunk" /\ At(first + 1).kind = "last chunk")
 
 NoCursor == [next |-> 0, incarnation |-> 0, last |-> None, state |-> <<>>, buffer |-> <<>>, isLoading |-> FALSE]
 
 Init ==
     /\ journal = <<>> /\ synced = 0 /\ generation = 1 /\ fence = 1
-    /\ retention = [step |-> "idle", checkpoint |-> 0, doomed |-> {}, runs |-> 0] /\ removed = {}
-    /\ cursor = NoCursor
-    /\ holder = [step |-> "following", generation |-> 0, last |-> None, hasWritten |-> FALSE]
+    /\ retention = [step |-> "idle", checkpoint |-> 0, doomed |-> {}, runs |-> 0, isProtected |-> FALSE]
+    /\ removed = {} /\ cursor = NoCursor
+    /\ holder = [step |-> "following", generation |-> 0, last |-> None, hasWritten |-> FALSE, hasLostMark |-> FALSE]
     /\ promised = {} /\ violation = "none"
 
 (* The predecessor. It may stop for good after any step. *)
@@ -105,7 +103,7 @@ PredecessorAppends ==
 HistoryChanged ==
     \/ cursor.incarnation \notin {0, Incarnation(journal)} /\ ~(Broken = "a cursor names its incarnation")
     \/ /\ cursor.last # None /\ cursor.last[1] < generation /\ ~(Broken = "a cursor names its last record")
-       /\ ~\E p \in DOMAIN journal \ Hidden : journal[p].id = cursor.last
+       /\ ~\E p \in DOMAIN journal \ removed : journal[p].id = cursor.last
 
 \* Takes the record at an offset.
 Receive(offset, isLoading) ==
@@ -127,7 +125,7 @@ Receive(offset, isLoading) ==
 
 \* After a typed error, the application starts again without a state.
 Fetch ==
-    LET first == FirstOffset(Hidden)
+    LET first == FirstOffset
         isSnapshot == first < NextOffset /\ At(first).kind = "first chunk"
     IN /\ holder.step \in {"following", "opened", "catching up", "ended"}
        /\ IF HistoryChanged \/ (cursor.next < first /\ cursor.isLoading)
@@ -161,11 +159,12 @@ Mark ==
 \* The standby may have read records that retention removed before the mark. Then it saves them at once.
 CatchUp ==
     /\ holder.step = "catching up" /\ IsConnected /\ ~cursor.isLoading
+    /\ IsKept(journal) => retention.isProtected \/ Broken = "a catch-up waits for the index"
     /\ IF Broken = "a take-over compares records, not offsets"
        THEN cursor.next = NextOffset
        ELSE cursor.last = holder.last
     /\ fence' = 2
-    /\ holder' = [holder EXCEPT !.step = IF IsRecoverable(Hidden) \/ Broken = "a take-over saves what is gone"
+    /\ holder' = [holder EXCEPT !.step = IF IsRecoverable \/ Broken = "a take-over saves what is gone"
                                          THEN "leading" ELSE "must save"]
     /\ UNCHANGED <<journal, cursor>>
 
@@ -192,8 +191,7 @@ Reopen ==
             /\ cursor' = NoCursor /\ UNCHANGED journal
        ELSE /\ Len(Marked(journal)) <= RecordsMax
             /\ journal' = IF Broken = "a reopen marks again" THEN journal ELSE Marked(journal)
-            /\ holder' = [holder EXCEPT !.generation = generation,
-                                        !.step = IF @ = "leading" /\ ~IsRecoverable(Hidden) THEN "must save" ELSE @]
+            /\ holder' = [holder EXCEPT !.generation = generation, !.hasLostMark = @ \/ ~IsKept(journal)]
             /\ UNCHANGED cursor
     /\ UNCHANGED fence
 
@@ -206,33 +204,45 @@ Hold ==
 Dead(checkpoint, isKept) ==
     LET j == Prefix(journal, checkpoint)
         trims == IF Broken = "only synced trims and deletions count" THEN journal ELSE j
-    IN {p \in 1..checkpoint : j[p].kind \in Data \cup Chunks} \ ({Max(Live(j))} \cup IF isKept THEN Untrimmed(trims) ELSE {})
+        survivors == {Max(Live(j))} \cup IF isKept THEN Untrimmed(trims) ELSE {}
+    IN {p \in 1..checkpoint : j[p].kind \in Data \cup Chunks} \ survivors
 
-CommitStart(checkpoint) ==
+Idle == [retention EXCEPT !.step = "idle", !.checkpoint = 0, !.doomed = {}]
+
+Prepare(checkpoint) ==
     /\ retention.step = "idle" /\ retention.runs < RetentionsMax
     /\ journal[checkpoint].kind # "batch start"
     /\ LET doomed == Dead(checkpoint, IsKept(Prefix(journal, checkpoint))) \ removed
        IN /\ doomed # {}
-          /\ retention' = [step |-> "committed", checkpoint |-> checkpoint, doomed |-> doomed, runs |-> retention.runs + 1]
+          /\ retention' = [retention EXCEPT !.step = "prepared", !.checkpoint = checkpoint, !.doomed = doomed,
+                                            !.runs = @ + 1]
     /\ synced' = Max({synced, checkpoint})
     /\ UNCHANGED removed
 
 LookForMarks ==
-    /\ retention.step = "committed"
+    /\ retention.step = "prepared"
     /\ LET seen == CASE Broken = "retention looks for marks" -> Prefix(journal, retention.checkpoint)
                      [] Broken = "unsynced marks count" -> Prefix(journal, synced)
                      [] OTHER -> journal
        IN retention' = [retention EXCEPT !.step = "looked", !.doomed = @ \cap Dead(retention.checkpoint, IsKept(seen))]
     /\ UNCHANGED <<synced, removed>>
 
-Remove ==
+Commit ==
     /\ retention.step = "looked"
     /\ removed' = removed \cup retention.doomed
-    /\ retention' = [retention EXCEPT !.step = "idle", !.checkpoint = 0, !.doomed = {}]
+    /\ retention' = Idle
     /\ UNCHANGED synced
 
+\* The index meets the mark, and makes a commit that is under way fail. Linearizable fetches wait for this.
+Protect ==
+    /\ IsKept(journal) /\ ~retention.isProtected
+    /\ retention' = [retention EXCEPT !.isProtected = TRUE,
+                                      !.step = IF @ = "looked" /\ ~(Broken = "a mark stops a commit")
+                                               THEN "prepared" ELSE @]
+    /\ UNCHANGED <<synced, removed>>
+
 Retain ==
-    /\ (\E checkpoint \in DOMAIN journal : CommitStart(checkpoint)) \/ LookForMarks \/ Remove
+    /\ (\E checkpoint \in DOMAIN journal : Prepare(checkpoint)) \/ LookForMarks \/ Commit \/ Protect
     /\ UNCHANGED <<journal, generation, fence, cursor, holder, violation>>
 
 \* Any part of the unsynced tail survives. Recovery syncs it.
@@ -241,9 +251,12 @@ PowerLoss ==
     /\ \E n \in synced..Len(journal) :
            /\ (n > 0 /\ journal[n].kind = "batch start") => Broken = "recovery removes a torn batch"
            /\ journal' = Prefix(journal, n) /\ synced' = n
-    /\ UNCHANGED <<fence, retention, removed, cursor, holder, violation>>
+    /\ retention' = [Idle EXCEPT !.isProtected = FALSE]
+    /\ UNCHANGED <<fence, removed, cursor, holder, violation>>
 
-Readable == LET log == Log(journal) IN {log[i] : i \in (FirstOffset(Hidden) + 1)..Len(log)}
+\* What a linearizable fetch shows of a kept resource.
+Readable ==
+    LET log == Log(journal) IN IF retention.isProtected THEN {log[i] : i \in (FirstOffset + 1)..Len(log)} ELSE {}
 
 Next ==
     /\ PredecessorAppends \/ Fetch \/ Hold \/ Retain \/ PowerLoss
@@ -262,12 +275,14 @@ TakeOverIsComplete == IsLeading => cursor.state = State(journal)
 \* S9: no reader applies a part of a batch, the journal holds none, and history does not start inside one.
 BatchesAreAtomic ==
     /\ violation # "torn"
-    /\ \A p \in DOMAIN journal : journal[p].kind = "batch start" => p < Len(journal) /\ journal[p + 1].kind = "batch end"
-    /\ LET first == FirstOffset(Hidden) IN first < NextOffset => At(first).kind # "batch end"
+    /\ \A p \in DOMAIN journal : journal[p].kind = "batch start" =>
+           p < Len(journal) /\ journal[p + 1].kind = "batch end"
+    /\ LET first == FirstOffset IN first < NextOffset => At(first).kind # "batch end"
 
 \* A kept resource never loses an untrimmed record that could be read.
 KeptRecordsStay == promised \cap removed \cap Untrimmed(journal) = {}
 
-\* Whoever takes over next can rebuild the holder's state.
-SuccessorCanRecover == IsLeading => IsKept(journal) /\ IsRecoverable(removed)
+\* Whoever takes over next can rebuild the holder's state. Until a lost mark is repeated, retention may remove
+\* records from before the take-over.
+SuccessorCanRecover == IsLeading => IsKept(journal) /\ (IsRecoverable \/ holder.hasLostMark)
 =============================================================================

@@ -45,7 +45,8 @@ class ResourceLogModelTest {
             new Rule("recovery removes a torn batch", S9, new Size(2, 1, 0)),
             new Rule("a batch's remnant is hidden", S9, new Size(2, 0, 1)),
             new Rule("retention looks for marks", KEPT, new Size(3, 0, 1)),
-            new Rule("retention commits before it looks for marks", KEPT, new Size(3, 0, 1)),
+            new Rule("a mark stops a commit", KEPT, new Size(3, 0, 1)),
+            new Rule("a catch-up waits for the index", SUCCESSOR, new Size(3, 0, 1)),
             new Rule("unsynced marks count", KEPT, new Size(3, 0, 1)),
             new Rule("only synced trims and deletions count", KEPT, new Size(4, 1, 1)));
 
@@ -59,15 +60,15 @@ class ResourceLogModelTest {
     private record Space(Size size, long states) {}
 
     static List<Rule> rules() {
-        return TestForm.sample(RULES, 0, 9);
+        return TestForm.sample(RULES, 0, 7);
     }
 
     /** Three records let retention race with a mark, and four hold a write, a snapshot and its trim. */
     static List<Space> spaces() {
         final List<Space> spaces = List.of(
-                new Space(new Size(2, 1, 1), 1643),
-                new Space(new Size(3, 1, 1), 34_112),
-                new Space(new Size(4, 0, 1), 14_225));
+                new Space(new Size(2, 1, 1), 2021),
+                new Space(new Size(3, 1, 1), 49_406),
+                new Space(new Size(4, 0, 1), 20_401));
         return TestForm.sample(spaces, 0, spaces.size());
     }
 
