@@ -38,7 +38,7 @@ final class Controls {
             Control.of(
                     "a write below the fence is accepted",
                     "S3",
-                    830,
+                    1075,
                     300,
                     Patch.call(
                             FLOW,
@@ -184,7 +184,7 @@ final class Controls {
             Control.of(
                     "recovery ignores the fence log",
                     "S3",
-                    84,
+                    180,
                     300,
                     Patch.body("io.fencegate.journal.recovery.FenceLogReplay", "readEntries", "{ }")),
             Control.of(
@@ -237,7 +237,7 @@ final class Controls {
                     Patch.call(WINDOW, "reconcile", "WriteWindow.inFlight", "{ $_ = 0; }"),
                     Patch.call(
                             "io.fencegate.client.session.writer.WriterSession",
-                            "sendOne",
+                            "sendWrite",
                             "WriteWindow.unsentSequence",
                             "{ $_ = Math.max($proceed($$), life.opened().sequenceLast() + 1L); }")),
             Control.of(

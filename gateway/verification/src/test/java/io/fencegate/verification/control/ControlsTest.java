@@ -29,7 +29,11 @@ class ControlsTest {
     private static final BiFunction<Long, String, List<String>> SHIPPED = probe(new PatchedClasses(List.of()));
 
     static Stream<Control> faults() {
-        return Stream.concat(TestForm.sample(Controls.ALL, 0, 6).stream(), ReplicationControls.ALL.stream());
+        return Stream.of(
+                        TestForm.sample(Controls.ALL, 0, 6),
+                        ReplicationControls.ALL,
+                        TestForm.sample(LogControls.ALL, 0, 3))
+                .flatMap(List::stream);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -92,7 +96,7 @@ class ControlsTest {
     }
 
     static Stream<Control> allFaults() {
-        return Stream.concat(Controls.ALL.stream(), ReplicationControls.ALL.stream());
+        return Stream.of(Controls.ALL, ReplicationControls.ALL, LogControls.ALL).flatMap(List::stream);
     }
 
     /** It is refused before any simulation runs, so it cannot pass for a detected fault. */

@@ -28,6 +28,11 @@ import java.util.concurrent.TimeUnit;
 final class SimulatedReader {
     private static final int RESPONSE_COUNT_MAX = 12;
 
+    /** A follower may stay away until others have written over the offsets that a loss of power has freed. */
+    private static final int ABSENCE_PERCENT = 40;
+
+    private static final long ABSENCE_MAX_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final PayloadCrc crc = new PayloadCrc();
     private final ClientWorld world;
     private final Actor client;
@@ -42,6 +47,7 @@ final class SimulatedReader {
     /** Where a later cursor continues; null if the state is unusable. */
     private LogPosition applied;
 
+    private boolean isFollowing;
     private FetchRequest inFlight;
     private long dueNs;
     private int member;
@@ -98,6 +104,10 @@ final class SimulatedReader {
         }
         if (inFlight != null) {
             reconnect();
+            if (isFollowing && chance.once(ABSENCE_PERCENT)) {
+                dueNs = nowNs + chance.between(0, ABSENCE_MAX_NS);
+                return;
+            }
         }
         if (cursor.wantsFetch()) {
             final Actor gateway = world.gateways().get(member);
@@ -134,7 +144,8 @@ final class SimulatedReader {
         world.history().add(event(EventKind.READER_STARTED).offset(Math.max(offset, Event.NO_OFFSET)));
     }
 
-    private void resume(final boolean isFollowing) {
+    private void resume(final boolean follows) {
+        isFollowing = follows;
         cursor = new FetchCursor(applied, isFollowing, snapshots);
         inFlight = null;
         dueNs = 0;

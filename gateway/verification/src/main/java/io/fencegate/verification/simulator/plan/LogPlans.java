@@ -65,11 +65,12 @@ final class LogPlans {
         }
     }
 
-    /** Every holder appends a batch, and a fault is aimed at the middle of one. */
+    /** Every holder appends a batch while a standby follows, and a fault is aimed at the middle of one. */
     private static void addTear(
             final boolean isReplicated, final long atNs, final Chance chance, final List<Stimulus> stimuli) {
         for (int resource = 0; resource < RESOURCES_MAX; resource++) {
             final boolean isLong = isReplicated && resource < LONG_BATCHES_MAX;
+            stimuli.add(new Stimulus(atNs / 2, StimulusKind.FOLLOW, chance.below(ARGUMENT_BOUND), resource, 0));
             stimuli.add(new Stimulus(atNs, isLong ? StimulusKind.APPEND_LONG : StimulusKind.APPEND, 0, resource, 0));
         }
         final StimulusKind fault = chance.pick(isReplicated ? TEARS_REPLICATED : TEARS_SINGLE);

@@ -8,6 +8,7 @@ import io.fencegate.verification.simulator.disk.ProcessDiedException;
 /** What outlives a member's process: its Raft directory, its journal, and the faults of their disk. One thread. */
 final class MemberDisk implements ReplicaJournal {
     private static final int INCOMPLETE_HISTORY_PERCENT = 70;
+    private static final int PROVISIONAL_OFFSET_MAX = 20;
 
     private final MemberContext context;
     private RaftLog log = new RaftLog();
@@ -86,7 +87,8 @@ final class MemberDisk implements ReplicaJournal {
     void upgrade() {
         isUpgraded = true;
         if (journal != null && context.chance().once(INCOMPLETE_HISTORY_PERCENT)) {
-            journal.startHistoryAt(context.chance().between(SimulatedJournal.START.position(), journal.position()));
+            final long position = context.chance().between(SimulatedJournal.START.position(), journal.position());
+            journal.startHistoryAt(position, context.chance().between(1, PROVISIONAL_OFFSET_MAX));
         }
     }
 

@@ -35,6 +35,9 @@ final class SimulatedJournal {
     /** The records up to here do not count towards provisional offsets. */
     private long historyStart = START.position();
 
+    /** The provisional offset of each resource's last record up to there. */
+    private long offsetAtStart;
+
     long position() {
         return START.position() + records.size();
     }
@@ -46,7 +49,8 @@ final class SimulatedJournal {
         records.add(bytes);
     }
 
-    void startHistoryAt(final long position) {
+    void startHistoryAt(final long position, final long offset) {
+        offsetAtStart = offset;
         historyStart = position;
     }
 
@@ -82,6 +86,7 @@ final class SimulatedJournal {
         copy.records.addAll(records);
         copy.continued.or(continued);
         copy.historyStart = historyStart;
+        copy.offsetAtStart = offsetAtStart;
         copy.sync();
         return copy;
     }
@@ -117,9 +122,7 @@ final class SimulatedJournal {
         read(START.position(), historyStart, state::onRecord);
         for (int handle = 0; handle < fences.size(); handle++) {
             if (fences.hasRecord(handle)) {
-                // What the migration assumes of a record whose predecessors may be gone.
-                final long offset = Math.max(1, fences.lastSequence(handle) - 1);
-                fences.assignOffsets(handle, offset, offset + 1);
+                fences.assignOffsets(handle, offsetAtStart, offsetAtStart + 1);
                 tally.count(FaultKind.PROVISIONAL_OFFSETS);
             }
         }
