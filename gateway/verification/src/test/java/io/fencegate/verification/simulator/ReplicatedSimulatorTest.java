@@ -24,10 +24,13 @@ class ReplicatedSimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 300;
     private static final long TIME_MAX_MS = 240_000;
 
+    /** About one seed in 400 lets a member rejoin an old leader, and the short form must include one. */
+    private static final long FIRST_SEED = 201;
+
     @Test
     @Timeout(300)
     void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
-        final SeedRun run = new SeedRun(ReplicatedPlans::of, 1, SEEDS);
+        final SeedRun run = new SeedRun(ReplicatedPlans::of, FIRST_SEED, SEEDS);
         run.start(Runtime.getRuntime().availableProcessors());
 
         assertTrue(
