@@ -240,11 +240,11 @@ public final class GatewayAgents implements AutoCloseable {
         }
         final SegmentAgent segments = new SegmentAgent(journal, counters, clock);
         runOnDemand(segments, segments::hasWork, new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS));
-        runOnDemand(
-                new SealingAgent(journal), journal::isSealDue, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
-        final AgentRunner checkpoints = scheduler.run(
-                new CheckpointAgent(journal, config.journal(), counters, errors, clock),
-                loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
+        final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
+        final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
+        runOnDemand(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
+        final AgentRunner checkpoints =
+                scheduler.run(checkpointing, loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));
         backgroundRunners.add(() -> counters.logRefusal(true));

@@ -41,6 +41,9 @@ public final class CheckpointAgent implements Agent {
     /** The shortest interval between checkpoints that are due because the journal has outgrown its limit. */
     private static final long GROWTH_INTERVAL_NS = 1_000_000_000L;
 
+    /** The longest that a trim or deletion waits for a checkpoint while kept data exceeds the retention limit. */
+    private static final long EXCESS_INTERVAL_NS = 60_000_000_000L;
+
     /**
      * The bytes of records after which a checkpoint is due, however few the records and however recent the last one.
      */
@@ -76,6 +79,8 @@ public final class CheckpointAgent implements Agent {
     private long positionFirst;
     private long triedNs;
     private long writtenNs;
+    private long syncRequestedNs;
+    private volatile long positionToSync;
 
     /**
      * Creates the agent.
@@ -111,6 +116,7 @@ public final class CheckpointAgent implements Agent {
         segmentLast = journal.segment();
         triedNs = clock.nanoTime();
         writtenNs = triedNs;
+        syncRequestedNs = triedNs;
         final long lastUsedNs = TimeUnit.MILLISECONDS.toNanos(journal.lastUsedMs());
         retentionClock = new RetentionClock(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
     }
@@ -124,6 +130,13 @@ public final class CheckpointAgent implements Agent {
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();
+        final long waitedNs = nowNs - syncRequestedNs;
+        if (journal.isDiskFull()
+                ? waitedNs >= INTERVAL_NS
+                : keptData.isAboveLimit() && waitedNs >= EXCESS_INTERVAL_NS) {
+            syncRequestedNs = nowNs;
+            positionToSync = journal.position();
+        }
         if (isCheckpointDue(nowNs)) {
             return writeCheckpoint(nowNs);
         }
@@ -134,6 +147,15 @@ public final class CheckpointAgent implements Agent {
             return 1;
         }
         return 0;
+    }
+
+    /**
+     * Returns the position up to which the journal should be synced. A trim or deletion frees space only once a
+     * checkpoint covers it, and may be in a segment that is never filled. This agent cannot sync it, because an
+     * interrupt would close the segment. Any thread.
+     */
+    public long positionToSync() {
+        return positionToSync;
     }
 
     private boolean isCheckpointDue(final long nowNs) {
@@ -193,7 +215,10 @@ public final class CheckpointAgent implements Agent {
 
     /** Returns whether enough was written, or enough time has passed, that retention may have history to remove. */
     private boolean isRetentionDue(final long nowNs) {
-        return hasGrown() || nowNs - writtenNs >= config.retainedNs() / AGE_SHARE || isSpaceNeeded();
+        final boolean mayShrinkKept = keptData.isAboveLimit()
+                && journal.syncedPosition() > last.position()
+                && nowNs - writtenNs >= EXCESS_INTERVAL_NS;
+        return hasGrown() || nowNs - writtenNs >= config.retainedNs() / AGE_SHARE || isSpaceNeeded() || mayShrinkKept;
     }
 
     private boolean hasGrown() {

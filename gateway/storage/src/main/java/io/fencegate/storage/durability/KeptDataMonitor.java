@@ -26,6 +26,7 @@ final class KeptDataMonitor {
     private final JournalConfig config;
     private final CheckpointCounters counters;
     private final Consumer<String> warnings;
+    private boolean isAboveLimit;
     private boolean hasWarned;
     private long warnedNs;
 
@@ -44,7 +45,8 @@ final class KeptDataMonitor {
             final long length = KeptUsage.total(config.directory());
             counters.kept(
                     length, config.retainedBytes() == JournalConfig.RETAINED_BYTES_ALL ? 0 : config.retainedBytes());
-            if (length > config.retainedBytes() && (!hasWarned || nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
+            isAboveLimit = length > config.retainedBytes();
+            if (isAboveLimit && (!hasWarned || nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
                 hasWarned = true;
                 warnedNs = nowNs;
                 warnings.accept("kept data exceeds journal.retain.length, and retention cannot remove it: keptBytes="
@@ -56,6 +58,11 @@ final class KeptDataMonitor {
                 warnings.accept("cannot measure the kept files: " + e.getMessage());
             }
         }
+    }
+
+    /** Returns whether the kept files exceeded the retention limit at the last update. */
+    boolean isAboveLimit() {
+        return isAboveLimit;
     }
 
     private String largest() {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.storage.recovery.FenceRecovery;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +103,59 @@ class CheckpointAgentTest {
         monitor.update(KeptDataMonitor.WARNING_INTERVAL_NS);
         new KeptDataMonitor(config.withRetained(1 << 30, Long.MAX_VALUE), counters, warnings::add).update(0);
         assertEquals(2, warnings.size());
+    }
+
+    @Test
+    void aTrimFreesKeptDataAboveTheLimitThoughNothingElseIsWritten() {
+        final JournalConfig config =
+                new JournalConfig(directory, 1 << 20, 0, 64 << 10).withRetained(1 << 20, Long.MAX_VALUE);
+        final AtomicLong nowNs = new AtomicLong();
+        try (OffHeapFenceTable fences = newTable();
+                Journal journal = Journal.open(config, recovery(fences))) {
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, Assertions::fail, nowNs::get);
+            journal.appender().appendFenceRaised(0, 1, 1, 0, name, 0, name.capacity());
+            journal.appender().appendTrimmed(0, 1, 0);
+            for (int sequence = 1; sequence <= WRITES; sequence++) {
+                write(journal, sequence);
+            }
+            journal.sync();
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            while (agent.doWork() > 0) {}
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            assertEquals(0, agent.doWork(), "nothing has changed");
+            assertTrue(counters.keptLength > counters.retainedLength);
+
+            journal.appender().appendTrimmed(0, 1, WRITES);
+            nowNs.addAndGet(TimeUnit.MINUTES.toNanos(1));
+            work(agent, journal);
+            assertEquals(0, counters.keptLength);
+        }
+    }
+
+    @Test
+    void aTrimOnAFullDiskIsSyncedAndCheckpointedThoughItsSegmentIsNeverFilled() {
+        final JournalConfig config = new JournalConfig(directory, 1 << 20, Long.MAX_VALUE >> 1, 64 << 10)
+                .withRetained(1 << 30, Long.MAX_VALUE);
+        final AtomicLong nowNs = new AtomicLong();
+        try (OffHeapFenceTable fences = newTable();
+                Journal journal = Journal.open(config, recovery(fences))) {
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, Assertions::fail, nowNs::get);
+            assertTrue(journal.isDiskFull());
+            journal.appender().appendFenceRaised(0, 1, 1, 0, name, 0, name.capacity());
+            final long trim = journal.appender().appendTrimmed(0, 1, 0);
+            for (int round = 0; round < 2; round++) {
+                nowNs.addAndGet(TimeUnit.SECONDS.toNanos(10));
+                work(agent, journal);
+            }
+            try (FenceLogFiles files = FenceLogFiles.open(new JournalDirectory(directory))) {
+                assertEquals(trim, files.checkpoint().position());
+            }
+        }
+    }
+
+    private static void work(final CheckpointAgent agent, final Journal journal) {
+        final SealingAgent sealing = new SealingAgent(journal, agent::positionToSync);
+        while (agent.doWork() + (sealing.hasWork() ? sealing.doWork() : 0) > 0) {}
     }
 
     private void write(final Journal journal, final int sequence) {
