@@ -3,12 +3,14 @@ package io.fencegate.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.RecordAdapter;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -121,6 +123,21 @@ class PinnedSegmentsTest {
         assertEquals(1, new JournalRetention(path).keepFrom(Long.MAX_VALUE).positionFirst());
         retain();
         assertEquals(List.of("0 a", "1 b"), keptRecords(0, 2));
+    }
+
+    @Test
+    void aMemberDoesNotRewindToBeforeTheOffsetsOfItsKeptFiles(@TempDir final Path other) throws IOException {
+        nextSegment();
+        checkpoint();
+        final long provisional = journal.position();
+        assign(LOG, 1, 7, INCARNATION);
+        assign(RecordView.NO_HANDLE, 0, 0, 0);
+        checkpoint();
+        new JournalRetention(path).keepFrom(provisional);
+
+        final Path copy = other.resolve("journal");
+        JournalFloorTest.copy(path, copy);
+        assertThrows(JournalCorruptException.class, () -> JournalRewind.to(copy, provisional));
     }
 
     private List<String> keptRecords(final long offsetTrimmed, final long offsetEnd) {

@@ -10,8 +10,9 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 
 /**
- * Internal: keeps a member from undoing a trim or a deletion on which its retention has acted. The replicated log may
- * not repeat it, and the member would then lack records of a kept resource. Stateless.
+ * Internal: keeps a member from undoing a record on which its retention has acted: a trim, a deletion, a write that
+ * superseded a last record, or the assignment of offsets. The replicated log may not repeat it, and the member would
+ * then lack records that must be kept. Stateless.
  */
 public final class RewindCheck {
     private RewindCheck() {}
@@ -21,7 +22,7 @@ public final class RewindCheck {
      *
      * @param fenceLog the current checkpoint, still unread
      * @param table every resource's state after the rewind
-     * @throws JournalCorruptException if records that would be untrimmed again may be gone
+     * @throws JournalCorruptException if records that would have to be kept again may be gone
      */
     public static void requireKept(
             final JournalDirectory directory, final FenceLogFiles fenceLog, final FenceLedger table) {
@@ -32,6 +33,12 @@ public final class RewindCheck {
         try (TrimmedHistory history = TrimmedHistory.open(directory);
                 KeptRecords kept = new KeptRecords(directory, fenceLog.journalId())) {
             kept.refresh();
+            if (!table.isNumbered() && kept.list().positionCopied() > 0) {
+                throw new JournalCorruptException(
+                        directory.root().toString(),
+                        kept.positionStart(),
+                        "the journal cannot return to before the assignment of the offsets in its kept files");
+            }
             while (history.nextResource(atStart) && fenceLog.nextResource(atCheckpoint)) {
                 table.read(atStart.handle(), after);
                 final boolean isUndone = after.isKept()
@@ -42,14 +49,18 @@ public final class RewindCheck {
                 final boolean needsKeptFiles = history.isNumbered()
                         ? after.incarnation() == atStart.incarnation() && after.offsetTrimmed() < atStart.offsetNext()
                         : atStart.hasRecord();
+                final boolean isLastAgain = after.hasRecord()
+                        && after.lastPosition() != atCheckpoint.lastPosition()
+                        && after.lastPosition() <= kept.list().positionCopied();
                 if (isUndone
-                        && needsKeptFiles
-                        && !kept.read(after.handle(), after.incarnation(), after.offsetTrimmed(), record)) {
+                                && needsKeptFiles
+                                && !kept.read(after.handle(), after.incarnation(), after.offsetTrimmed(), record)
+                        || isLastAgain && kept.readLast(after.lastPosition(), record) < 0) {
                     throw new JournalCorruptException(
                             directory.root().toString(),
                             after.lastPosition(),
-                            "the journal cannot return to before a trim or deletion whose records retention has"
-                                    + " removed: name=" + after.nameText());
+                            "the journal cannot return to before a write, trim or deletion that let retention remove"
+                                    + " records: name=" + after.nameText());
                 }
             }
         }
