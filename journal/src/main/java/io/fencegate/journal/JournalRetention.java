@@ -59,6 +59,11 @@ public final class JournalRetention {
     private final Mode mode;
     private final Consumer<KeptChange.Step> onStep;
 
+    /** What the last run has left, if another run from the same files would do nothing; else null. */
+    private FileState compacted;
+
+    private record FileState(Checkpoint checkpoint, KeptList list) {}
+
     /** Whether a call changes files, and what it does while another retention runs. */
     enum Mode {
         WAITING,
@@ -306,6 +311,9 @@ public final class JournalRetention {
                 try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                         Removal removal = new Removal(fenceLog, segments, renumbering, onStep)) {
                     removal.run(historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint()));
+                    final KeptList list = KeptList.read(kept);
+                    final boolean hadSpace = kept.freeLength() > list.length() + 2 * KeptChange.FREE_LENGTH_MIN;
+                    compacted = hadSpace ? new FileState(fenceLog.checkpoint(), list) : null;
                 }
             }
             return new Removed(historyStart().position() + 1, segments.countRemoved(), segments.lengthRemoved());
@@ -317,8 +325,9 @@ public final class JournalRetention {
     private boolean hasWork(final long position, final KeptDirectory kept) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             final Checkpoint start = historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint());
+            final KeptList list = KeptList.read(kept);
             return !measured.before(start, Set.of()).isEmpty()
-                    || KeptList.read(kept).version() > 0;
+                    || list.version() > 0 && !new FileState(fenceLog.checkpoint(), list).equals(compacted);
         }
     }
 

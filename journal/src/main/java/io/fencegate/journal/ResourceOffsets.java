@@ -34,6 +34,9 @@ final class ResourceOffsets {
             put(record.handle(), record.isDeletion() ? 0 : next(record.handle()) + 1);
         } else if (record.kind() == RecordView.Kind.OFFSETS_ASSIGNED) {
             put(record.handle(), record.offsetNext());
+        } else if (record.kind() == RecordView.Kind.FENCE_RECLAIMED) {
+            // Power loss can take the deletion that preceded it.
+            put(record.handle(), 0);
         }
     }
 }

@@ -129,6 +129,33 @@ class FullDiskTest {
         }
     }
 
+    @Test
+    void lastRecordsThatCannotBeCopiedPinTheirSegmentAndLaterOnesAreRemoved() throws Exception {
+        mount("tmpfs", 32);
+        try (KeptRig kept = new KeptRig(disk.resolve("journal"))) {
+            for (int resource = 0; resource < 10; resource++) {
+                kept.open().write(1, 60_000);
+            }
+            kept.nextSegment();
+            kept.checkpoint();
+            final long afterFirstSegment = kept.journal.position();
+            for (int segment = 0; segment < 3; segment++) {
+                kept.nextSegment();
+            }
+            kept.checkpoint();
+            fill(disk.resolve("little"), MEBIBYTE / 32);
+            fill(disk.resolve("others"), Long.MAX_VALUE);
+            Files.delete(disk.resolve("little"));
+
+            final JournalRetention retention = new JournalRetention(kept.path);
+            assertEquals(0, retention.keepFrom(afterFirstSegment).segments());
+            assertNull(JournalVerifier.verify(kept.path).violation());
+
+            assertEquals(4, retention.keepFrom(Long.MAX_VALUE).segments(), "the first one once there is space");
+            kept.assertKept(kept.path);
+        }
+    }
+
     /** Each sync makes the next write an overwrite, for which btrfs needs new space unless copy-on-write is off. */
     @Test
     void aFullCopyOnWriteDiskStillTakesWhatWasPreallocated() throws Exception {

@@ -15,9 +15,11 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +185,55 @@ class JournalOffsetsTest {
         // The checkpoint's last record of that resource has the position 20 and the sequence 18.
         assertEquals(Map.of(ORDERS, "17..19@20", "stock", "0..0@0"), rig.offsets);
         assertFalse(JournalVerifier.verify(path).isIntact());
+    }
+
+    @Test
+    void oldHistoryThatCannotBeOpenedIsReportedAndCountedOnceItCan() throws IOException {
+        restoreGolden(3);
+        final Path segment = new JournalDirectory(path).segmentFile(1, 1);
+        final Path moved = Files.move(segment, path.resolve("moved"));
+        // Like a lack of permission or of file descriptors, but also for root.
+        Files.createSymbolicLink(segment, segment);
+        assertThrows(UncheckedIOException.class, () -> JournalRig.open(path).close());
+
+        Files.move(moved, segment, StandardCopyOption.REPLACE_EXISTING);
+        rig.openTold(path).close();
+        assertEquals("0..19@3", rig.offsets.get(ORDERS));
+    }
+
+    @Test
+    void retentionDropsNoKeptRecordIfOldHistoryReturnsAfterItsOffsetsWereEstimated() throws IOException {
+        restoreGolden(3);
+        final Path segment = new JournalDirectory(path).segmentFile(1, 1);
+        final Path moved = Files.move(segment, path.resolve("moved"));
+        try (Journal journal = JournalRig.open(path)) {
+            journal.appender().appendTrimmed(0, 13, 0);
+            rig.write(journal, 0, 13, 2, "kept");
+            rig.write(journal, 0, 13, 3, "last");
+        }
+        JournalRig.open(path).close();
+        JournalCheckpoint.write(path, 0);
+        Files.move(moved, segment);
+
+        final JournalCorruptException refused =
+                assertThrows(JournalCorruptException.class, () -> new JournalRetention(path).keepFrom(Long.MAX_VALUE));
+        assertTrue(refused.reason().startsWith("S7 is violated"), refused::reason);
+        assertTrue(Files.exists(segment));
+    }
+
+    @Test
+    void aReaderCountsFromZeroAfterAReclaimWhoseDeletionWasLost() {
+        try (Journal journal = JournalRig.open(path)) {
+            rig.raise(journal, 0, "orders", 7);
+            rig.write(journal, 0, 7, 1, "deleted");
+            journal.fenceLog().appendReclaim(0, 7);
+            journal.fenceLog().sync();
+        }
+        try (Journal journal = JournalRig.open(path)) {
+            rig.raise(journal, 0, "stock", 8);
+            rig.write(journal, 0, 8, 1, "first");
+        }
+        assertEquals(List.of(0L), offsetsRead(path, "stock"));
     }
 
     @Test

@@ -162,6 +162,38 @@ class KeptRecordsTest {
         rig.assertKept(after);
     }
 
+    @Test
+    void aMemberDoesNotRewindToALastRecordThatRetentionHasRemoved() {
+        final Resource resource = rig.open().write(1, 60_000);
+        rig.retain();
+        final long superseded = rig.journal.position();
+        resource.write(1, 10);
+        rig.checkpoint();
+        JournalRewind.to(copy("before"), superseded);
+
+        new JournalRetention(path).keepFrom(1);
+        final Path after = copy("after");
+        assertThrows(JournalCorruptException.class, () -> JournalRewind.to(after, superseded));
+    }
+
+    @Test
+    void retentionReadsNoResourcesUntilThereIsANewCheckpoint() throws IOException {
+        final Resource resource = rig.open().trim(0).write(10, 60_000);
+        rig.nextSegment();
+        rig.checkpoint();
+        final JournalRetention retention = new JournalRetention(path);
+        retention.keepFrom(Long.MAX_VALUE);
+        final Path lock = new KeptDirectory(new JournalDirectory(path)).lock();
+        Files.delete(lock);
+        retention.keepFrom(Long.MAX_VALUE);
+        assertFalse(Files.exists(lock));
+
+        resource.trim(10);
+        rig.checkpoint();
+        retention.keepFrom(Long.MAX_VALUE);
+        assertTrue(KeptRig.list(path).length() < 2 * 60_000 + 1000);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"FILE_STARTED", "PREPARED", "CHECKED"})
     void aMarkDuringRetentionProtectsAllThatItsReaderSees(final Step at) {

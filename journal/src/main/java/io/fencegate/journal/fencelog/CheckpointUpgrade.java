@@ -7,6 +7,8 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.OffsetMigration;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
 import java.util.List;
 import org.slf4j.Logger;
@@ -60,6 +62,10 @@ final class CheckpointUpgrade implements AutoCloseable {
             }
             if (!trimmed.equals(directory.trimmed())) {
                 return false;
+            }
+            // Estimates are permanent, but a lack of permission or of file descriptors is not.
+            if (e.getCause() instanceof FileSystemException && !(e.getCause() instanceof NoSuchFileException)) {
+                throw e;
             }
             // Recovery does not need this history, so its damage must not prevent a start.
             LOGGER.warn(

@@ -73,9 +73,7 @@ public final class KeptChange implements AutoCloseable {
     KeptFileWriter newFile(final int runs, final int records, final long length) throws IOException {
         final long freeLength = directory.freeLength();
         if (freeLength - length < FREE_LENGTH_MIN) {
-            throw new IOException(
-                    "no space for a copy of the records that must be kept: length=" + length + " free=" + freeLength
-                            + "; free some space, and keep journal.free.floor at twice the segment length or more");
+            throw new NoSpaceException(length, freeLength);
         }
         final long id = random.nextLong();
         final KeptFileWriter writer = new KeptFileWriter(directory.file(id), id, journalId, runs, records);

@@ -8,6 +8,7 @@ import io.fencegate.journal.kept.KeptChange;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.kept.KeptList;
 import io.fencegate.journal.kept.KeptRecords;
+import io.fencegate.journal.kept.NoSpaceException;
 import io.fencegate.journal.kept.SurvivorBuffer;
 import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.queue.SegmentLocator;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.agrona.collections.MutableBoolean;
 
 /**
  * Internal: one run of retention, from one checkpoint. It works in steps, each of which copies survivors, commits, and
@@ -36,6 +38,9 @@ import java.util.function.Predicate;
  *
  * <p>A journal that is not numbered yet has no final offsets. Nothing of it is copied, and a segment that holds a last
  * record stays, as with earlier releases. Such pinned segments are converted once the journal is numbered.
+ *
+ * <p>Last records also pin their segment if the disk has no space for their copy, so that the later segments can be
+ * removed. The records of a kept resource cannot be read from a pinned segment, and so they stop the run instead.
  *
  * <p>Not thread-safe. Requires the retention lock.
  */
@@ -93,16 +98,36 @@ public final class Removal implements AutoCloseable {
         Survivors.restore(fenceLog, resources);
         survivors.confirm();
         KeptChange.cleanUp(directory);
+        boolean isDone;
+        do {
+            isDone = tryRemoveUpTo(target);
+        } while (!isDone);
+        compact();
+    }
+
+    /** Returns false if it failed, but has done something that may free the space for another attempt. */
+    private boolean tryRemoveUpTo(final Checkpoint target) throws IOException {
         try {
             removeUpTo(target);
+            return true;
         } catch (final IOException | UncheckedIOException failed) {
-            // If the disk is full, dead records in the kept files may hold the space that is needed.
-            if (Thread.currentThread().isInterrupted() || !compact()) {
+            if (Thread.currentThread().isInterrupted()) {
                 throw failed;
             }
-            removeUpTo(target);
+            if (compact()) {
+                return false;
+            }
+            if (!NoSpaceException.isCauseOf(failed)) {
+                throw failed;
+            }
+            final KeptList list = KeptList.read(directory);
+            // At the target, only the conversion of pinned segments is left, which can wait.
+            final boolean isAtTarget = list.positionStart() >= target.position();
+            if (!isAtTarget && !pinNextSegment(list, target)) {
+                throw failed;
+            }
+            return isAtTarget;
         }
-        compact();
     }
 
     private void removeUpTo(final Checkpoint target) throws IOException {
@@ -219,6 +244,27 @@ public final class Removal implements AutoCloseable {
         }
     }
 
+    /** Moves the start of history by one segment without copies. Returns false if a kept resource needs one. */
+    private boolean pinNextSegment(final KeptList list, final Checkpoint target) throws IOException {
+        try (KeptChange change = new KeptChange(directory, journalId, onStep);
+                TrimmedHistory before = TrimmedHistory.open(journal);
+                QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
+            final SegmentBounds bounds = new SegmentBounds(before.checkpoint());
+            final MutableBoolean needsCopy = new MutableBoolean();
+            final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
+                needsCopy.set(copy.placeOf(record, table) != null && survivors.isKept(record.handle()));
+                return !needsCopy.get() && !bounds.beginsSegment(record);
+            });
+            if (needsCopy.get()) {
+                return false;
+            }
+            final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
+            countIfCancelled(change.commitStart(start.position(), trimmed, list.positionCopied(), survivors::confirm));
+            return true;
+        }
+    }
+
     /** Returns whether any file was replaced. */
     private boolean compact() throws IOException {
         boolean isChanged = false;
@@ -245,35 +291,49 @@ public final class Removal implements AutoCloseable {
         resources.close();
     }
 
+    /** Finds the records after which history may start: the end of each later segment's first batch. */
+    private static final class SegmentBounds {
+        private long segment;
+
+        SegmentBounds(final Checkpoint start) {
+            segment = start.position() == 0 ? 0 : segmentOf(start.generation(), start.locator());
+        }
+
+        /** Call it for each record, in order. */
+        boolean beginsSegment(final RecordView record) {
+            final long previous = segment;
+            if (record.isBatchEnd()) {
+                segment = segmentOf(record.generation(), record.locator());
+            }
+            return segment != previous && previous != 0;
+        }
+    }
+
     /** Copies the survivors among the records that a step replays, and decides at which segment the step ends. */
     private final class StepReplay implements Predicate<RecordView> {
         private final FenceLedger table;
         private final SurvivorBuffer buffer;
-        private long segment;
+        private final SegmentBounds bounds;
 
         StepReplay(final Checkpoint start, final FenceLedger table, final SurvivorBuffer buffer) {
             this.table = table;
             this.buffer = buffer;
-            segment = start.position() == 0 ? 0 : segmentOf(start.generation(), start.locator());
+            bounds = new SegmentBounds(start);
         }
 
         @Override
         public boolean test(final RecordView record) {
-            if (fenceLog.isNumbered()) {
-                copy.offer(record, table, buffer);
+            final Place place = fenceLog.isNumbered() ? copy.placeOf(record, table) : null;
+            if (place != null) {
+                buffer.add(record, place.incarnation(), place.offset());
             }
-            final long previous = segment;
-            if (!record.isBatchEnd() || segmentOf(record.generation(), record.locator()) == previous) {
-                return true;
-            }
-            segment = segmentOf(record.generation(), record.locator());
-            return previous == 0 || hasRoomForSegment();
+            return !bounds.beginsSegment(record) || hasRoomForSegment();
         }
 
         /** A copy of the smallest records takes up to twice their space in a segment. */
         private boolean hasRoomForSegment() {
             final long stateLength = (long) table.size() * RESOURCE_LENGTH;
-            final long needed = 2 * (buffer.lengthBuffered() + segments.length(segment)) + stateLength;
+            final long needed = 2 * (buffer.lengthBuffered() + segments.length(bounds.segment)) + stateLength;
             return buffer.lengthTotal() < Math.max(STEP_COPIED_LENGTH, stateLength) && needed < directory.freeLength();
         }
     }

@@ -1,14 +1,14 @@
 package io.fencegate.journal.retention;
 
 import io.fencegate.journal.disk.JournalDirectory;
-import io.fencegate.journal.kept.SurvivorBuffer;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.retention.Renumbering.Place;
 
-/** Gives surviving records their final offsets, and copies them. Not thread-safe. */
+/** Gives surviving records the final offsets under which they are copied. Not thread-safe. */
 final class SurvivorCopy {
     private final FenceState counted = new FenceState();
     private final JournalDirectory directory;
@@ -31,11 +31,11 @@ final class SurvivorCopy {
     }
 
     /**
-     * Copies a replayed record if it survives.
+     * Returns the place of a replayed record, or null if it does not survive. The checkpoint must be numbered.
      *
      * @param table every resource's state just before the record
      */
-    void offer(final RecordView record, final FenceLedger table, final SurvivorBuffer buffer) {
+    Place placeOf(final RecordView record, final FenceLedger table) {
         final int handle = record.handle();
         // The replay goes on to report a handle that was never assigned.
         if (record.kind() != RecordView.Kind.WRITE_ACCEPTED
@@ -43,13 +43,30 @@ final class SurvivorCopy {
                 || handle < 0
                 || handle >= table.size()
                 || !maySurvive(handle, record.position())) {
-            return;
+            return null;
         }
         final long offset = table.read(handle, counted).offsetNext();
         final Place place = new Place(offset == 0 ? record.position() : counted.incarnation(), offset);
-        final Place surviving = placeIfSurviving(handle, record.position(), place, table.isNumbered());
-        if (surviving != null) {
-            buffer.add(record, surviving.incarnation(), surviving.offset());
+        if (table.isNumbered() && survivors.isKept(handle)) {
+            requireSameCount(handle, record.position(), place);
+        }
+        return placeIfSurviving(handle, record.position(), place, table.isNumbered());
+    }
+
+    /**
+     * The counts differ if an upgrade had to estimate the checkpoint's offsets, and the damaged history was restored
+     * later. A kept record would then pass for one of a deleted incarnation.
+     */
+    private void requireSameCount(final int handle, final long position, final Place place) {
+        final FenceState resource = survivors.read(handle);
+        if (resource.hasRecord()
+                && position >= resource.incarnation()
+                && (place.incarnation() != resource.incarnation()
+                        || position == resource.lastPosition() && place.offset() != resource.offsetNext() - 1)) {
+            throw new JournalCorruptException(
+                    directory.root().toString(),
+                    position,
+                    "S7 is violated, the checkpoint's offsets do not match the records: name=" + resource.nameText());
         }
     }
 
