@@ -66,6 +66,11 @@ public record KeptDirectory(JournalDirectory journal) {
         return root().resolve(listPrefix(positionStart) + String.format(Locale.ROOT, "%06d", version));
     }
 
+    /** Returns whether a file of a journal is a list. */
+    public static boolean isList(final Path file) {
+        return file.getFileName().toString().startsWith("list-");
+    }
+
     /** Returns the highest version of the lists for a start of history, or 0 if there is none. */
     long versionLast(final long positionStart) {
         final String prefix = listPrefix(positionStart);

@@ -2,6 +2,7 @@ package io.fencegate.replica.transfer;
 
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.replica.state.LogPoint;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -84,7 +85,9 @@ final class JournalReceiver implements AutoCloseable {
     }
 
     private void receive(final Path file, final long length) throws IOException {
-        final boolean mayBeEqual = Files.isRegularFile(file) && Files.size(file) == length;
+        // A list of kept files ends with its own CRC, which gives all lists the same checksum.
+        final boolean mayBeEqual =
+                !KeptDirectory.isList(file) && Files.isRegularFile(file) && Files.size(file) == length;
         out.writeLong(mayBeEqual ? Transfer.checksum(file, length) : Transfer.NO_FILE);
         final boolean isSent = in.readBoolean();
         Files.createDirectories(file.getParent());

@@ -68,6 +68,30 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
         }
     }
 
+    @Test
+    void aMembersOwnListOfKeptFilesIsReplacedThoughItHasTheSameNameAndLength(@TempDir final Path directory)
+            throws IOException {
+        final Path source = directory.resolve("journal");
+        final Path copy = directory.resolve("copy");
+        try (Journal journal = Journal.open(new JournalConfig(copy, 1 << 20, 0, 64 << 10), this)) {
+            fillSegments(journal);
+            new RetainingDonor(journal, copy).lastLocator();
+        }
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
+                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver()) {
+            fillSegments(journal);
+            final Donor donor = new RetainingDonor(journal, source);
+            donor.lastLocator();
+            server.offer(donor, Partition.WHOLE, this);
+
+            receiver.connect(address, CLUSTER_ID);
+            receiver.copyTo(copy);
+            assertNull(JournalVerifier.verify(copy).violation());
+        }
+    }
+
     @Override
     public boolean isServing() {
         return false;
