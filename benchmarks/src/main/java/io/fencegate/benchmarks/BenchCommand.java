@@ -2,6 +2,7 @@ package io.fencegate.benchmarks;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.benchmarks.logs.DiskUseRig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
         })
 final class BenchCommand implements Callable<Integer> {
     private static final DateTimeFormatter FOLDER_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm");
+    private static final int DISK_SECONDS_MAX = 86_400;
 
     private final Terminal terminal;
     private final List<Rig> rigs;
@@ -46,7 +48,10 @@ final class BenchCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options;
 
-    @Parameters(arity = "0..*", paramLabel = "RIG", description = "Benchmarks to run; see --list.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "RIG",
+            description = "Benchmarks to run; see --list. logs stands for every logs-*.")
     private List<String> names = List.of();
 
     @Option(names = "--list", description = "List the benchmarks and what each measures.")
@@ -62,6 +67,12 @@ final class BenchCommand implements Callable<Integer> {
             description = "Run long enough for publishable figures. Saves them in a dated directory under"
                     + " benchmarks/results unless --results is given.")
     private boolean isFull;
+
+    @Option(
+            names = "--disk-seconds",
+            paramLabel = "N",
+            description = "Duration of logs-disk in seconds (default: 30; with --full, 3600).")
+    private Integer diskSeconds;
 
     @Mixin
     private IdleOptions idle;
@@ -83,6 +94,9 @@ final class BenchCommand implements Callable<Integer> {
         if (isSmoke && isFull) {
             throw options.wrong("--smoke and --full cannot be combined");
         }
+        if (diskSeconds != null) {
+            options.check("--disk-seconds", diskSeconds, 1, DISK_SECONDS_MAX);
+        }
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
         final Sheet sheet = options.begin(
                 "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT),
@@ -94,7 +108,7 @@ final class BenchCommand implements Callable<Integer> {
                     rig.name(),
                     effort,
                     idle.idling(sheet.cores()),
-                    rig::run,
+                    (diskSeconds != null && rig instanceof DiskUseRig disk ? disk.lasting(diskSeconds) : rig)::run,
                     (outcome, reason) -> broken(rig, outcome, reason));
         }
         return sheet.show();
@@ -103,11 +117,14 @@ final class BenchCommand implements Callable<Integer> {
     private List<Rig> chosen() {
         final List<Rig> chosen = new ArrayList<>();
         for (final String name : names) {
-            chosen.add(rigs.stream()
-                    .filter(rig -> rig.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> options.wrong("no such benchmark: " + name + "; choose one of: "
-                            + rigs.stream().map(Rig::name).collect(Collectors.joining(", ")))));
+            final List<Rig> named = rigs.stream()
+                    .filter(rig -> rig.name().equals(name) || rig.name().startsWith(name + "-"))
+                    .toList();
+            if (named.isEmpty()) {
+                throw options.wrong("no such benchmark: " + name + "; choose one of: "
+                        + rigs.stream().map(Rig::name).collect(Collectors.joining(", ")));
+            }
+            chosen.addAll(named);
         }
         return chosen.isEmpty() ? rigs : chosen;
     }

@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.latency.MemberAllocationRig;
 import io.fencegate.benchmarks.latency.OfferedLoadRig;
 import io.fencegate.benchmarks.latency.RoundTripRig;
 import io.fencegate.benchmarks.latency.SessionsRig;
+import io.fencegate.benchmarks.logs.LogRig;
 import io.fencegate.benchmarks.peers.PeersRig;
 import io.fencegate.benchmarks.recovery.RecoveryRig;
 import io.fencegate.benchmarks.recovery.RestartRig;
@@ -21,11 +22,12 @@ import io.fencegate.benchmarks.throughput.DiskRig;
 import io.fencegate.benchmarks.throughput.ThroughputRig;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Every instrument, in the order of the table. */
 final class Rigs {
     private static final Path HOME = Path.of(System.getProperty("fencegate.home", "."));
-    private static final List<Rig> ALL = List.of(
+    private static final List<Rig> GENERAL = List.of(
             RoundTripRig.ipc(),
             RoundTripRig.udp(),
             new ThroughputRig(),
@@ -49,6 +51,6 @@ final class Rigs {
     private Rigs() {}
 
     static List<Rig> all() {
-        return ALL;
+        return Stream.concat(GENERAL.stream(), LogRig.all(HOME).stream()).toList();
     }
 }

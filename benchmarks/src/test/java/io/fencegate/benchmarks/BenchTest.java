@@ -26,6 +26,7 @@ class BenchTest {
                 "jmh nosuchstep",
                 "ipc --blocks 0",
                 "ipc --idle sleep",
+                "logs --disk-seconds 0",
                 "latency --transport tcp",
                 "latency --length 8",
                 "latency --length 65537",

@@ -13,6 +13,11 @@ public interface Peer extends AutoCloseable {
      */
     PeerClient connect() throws Exception;
 
+    /** Opens an empty log with a name. */
+    default PeerLog log(final String name) {
+        throw new UnsupportedOperationException("this peer has no logs");
+    }
+
     @Override
     void close();
 }

@@ -24,6 +24,10 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
  *   <li>{@code contend}: shows that the lock excludes a second client; the first time it is connected
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
+ *   <li>{@code log}: opens an empty log
+ *   <li>{@code fill RECORDS}: appends to the log
+ *   <li>{@code read RECORDS}: reads the whole log, and responds with the nanoseconds that it took
+ *   <li>{@code follow MILLIS RATE}: one block of writes to the log, each timed until a follower has it
  * </ul>
  */
 public final class PeerLoad {
@@ -31,6 +35,7 @@ public final class PeerLoad {
     private final List<Writer> writers = new ArrayList<>();
     private ClosedLoop loop;
     private LockedPair locks;
+    private LogLoad log;
     private int runs;
 
     private PeerLoad(final Peer peer) {
@@ -68,6 +73,7 @@ public final class PeerLoad {
         } finally {
             load.closeWriters();
             load.closeLocks();
+            load.closeLog();
             peer.close();
         }
     }
@@ -120,6 +126,18 @@ public final class PeerLoad {
                 yield "";
             }
             case "lock" -> lock(millis(words[1])).toWords();
+            case "log" -> {
+                closeLog();
+                log = new LogLoad(peer.log("log-" + runs++));
+                yield "";
+            }
+            case "fill" -> {
+                log.fill(Long.parseLong(words[1]));
+                yield "";
+            }
+            case "read" -> Long.toString(log.read(Long.parseLong(words[1])));
+            case "follow" ->
+                log.follow(millis(words[1]), Integer.parseInt(words[2])).toWords();
             default -> throw new IOException("no such command: " + words[0]);
         };
     }
@@ -156,6 +174,12 @@ public final class PeerLoad {
             throw new IOException("nobody has contended for the lock");
         }
         return locks.load.run(durationNs);
+    }
+
+    private void closeLog() {
+        if (log != null) {
+            log.close();
+        }
     }
 
     private void closeLocks() {

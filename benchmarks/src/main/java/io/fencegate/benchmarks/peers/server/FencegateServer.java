@@ -25,10 +25,15 @@ public final class FencegateServer implements AutoCloseable {
      * @param profile its name
      * @param directory for its data
      * @param isSynced whether writes and grants are on disk before their responses leave
+     * @param settings further ones, as {@code name=value}
      * @throws IOException if it does not start
      */
     public FencegateServer(
-            final List<String> launcher, final String profile, final Path directory, final boolean isSynced)
+            final List<String> launcher,
+            final String profile,
+            final Path directory,
+            final boolean isSynced,
+            final String... settings)
             throws IOException {
         final String durability = isSynced ? "disk" : "process";
         final List<String> command = new ArrayList<>(launcher);
@@ -43,6 +48,9 @@ public final class FencegateServer implements AutoCloseable {
                         Settings.GATEWAY_UDP_RESPONSES,
                         udp.get(1))
                 .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
+        for (final String setting : settings) {
+            command.add("--set=" + setting);
+        }
         endpointsFile = DataDirectory.endpointsFile(directory);
         spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
         process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
@@ -56,6 +64,11 @@ public final class FencegateServer implements AutoCloseable {
     /** How other clients reach the gateway. @return its channel */
     public String udpChannel() {
         return "aeron:udp?endpoint=" + udp.get(0) + "|control=" + udp.get(1);
+    }
+
+    /** {@return the same as the {@code gateway} parameter of a connection string} */
+    public String udpAddress() {
+        return udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
     }
 
     /** {@return whether the event loop spins on a core of its own} */

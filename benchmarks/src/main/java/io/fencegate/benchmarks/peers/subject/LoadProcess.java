@@ -94,7 +94,7 @@ public final class LoadProcess implements AutoCloseable {
     /**
      * Has one block measured.
      *
-     * @param command {@code write}, {@code pipeline} or {@code lock}
+     * @param command {@code write}, {@code pipeline}, {@code lock} or {@code follow}
      * @param durationNs how long, to the millisecond
      * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
      * @return the block

@@ -4,6 +4,7 @@ import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
+import io.fencegate.benchmarks.peers.load.PeerLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import redis.clients.jedis.Jedis;
@@ -44,6 +45,11 @@ public final class RedisPeer implements Peer {
     @Override
     public PeerClient connect() {
         return new Client(new Jedis("127.0.0.1", port));
+    }
+
+    @Override
+    public PeerLog log(final String name) {
+        return new RedisLog(port, name);
     }
 
     @Override
