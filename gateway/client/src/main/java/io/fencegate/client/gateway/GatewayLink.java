@@ -226,6 +226,7 @@ public final class GatewayLink implements AutoCloseable {
             return isClosed || !backoff.mayTry(nowNs) || !isNeeded() ? 0 : connect(nowNs);
         }
         final boolean wasActive = session.isActive();
+        final boolean wasConnecting = session.isConnecting();
         final int workCount = session.poll(timer.realNs());
         if (session.isActive()) {
             if (!wasActive) {
@@ -233,6 +234,9 @@ public final class GatewayLink implements AutoCloseable {
             } else if (session.hasServed()) {
                 backoff.onSuccess();
             }
+        } else if (wasConnecting && !session.isConnecting()) {
+            // A gateway that appears at the end of an attempt gets a whole timeout to respond.
+            helloRetry.next(nowNs);
         } else if (!session.isLost() && helloRetry.isLate(nowNs)) {
             session.lose("timedOut=Hello");
         }

@@ -367,6 +367,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     /** {@return whether requests can be sent} */
+    boolean isConnecting() {
+        return state == GatewaySessionState.CONNECTING;
+    }
+
     public boolean isActive() {
         return state == GatewaySessionState.ACTIVE;
     }
