@@ -192,6 +192,11 @@ class CredentialsTest {
         assertVerdict("NOT_ALLOWED", read(system, alice, "bills/1", "--json"));
         assertVerdict("WRONG_CREDENTIALS", read(system, forged, "orders/1", "--all", "--json"));
         assertVerdict("LOGIN_REQUIRED", run("read", "orders/1", "--dir", system, "--json"));
+        assertEquals(
+                "hello\n", read(system, alice, "orders/1", "--from-offset", "0").out());
+        assertVerdict("NOT_ALLOWED", read(system, alice, "bills/1", "--from-offset", "0", "--json"));
+        assertVerdict("WRONG_CREDENTIALS", read(system, forged, "orders/1", "--from-offset", "0", "--json"));
+        assertVerdict("LOGIN_REQUIRED", run("list", "--dir", system, "--json"));
     }
 
     private String login(final Path file, final String name, final String... options) {

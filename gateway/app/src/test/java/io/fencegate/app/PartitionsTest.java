@@ -11,6 +11,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.cluster.config.PortFinder;
@@ -58,6 +59,7 @@ class PartitionsTest {
                             RecordReplay replay = wrong.replay(ReplayRange.of(OF_FIRST))) {
                         assertWrongPartition(() -> wrong.open(grant));
                         assertWrongPartition(() -> wrong.read(OF_FIRST));
+                        assertWrongPartition(() -> wrong.read(OF_FIRST, 0).readAll(record -> {}));
                         assertWrongPartition(() -> replay.readAll(record -> {}));
                     }
                 }
@@ -107,7 +109,14 @@ class PartitionsTest {
                 try (HeldLock held = gate.lock(name).acquire()) {
                     assertEquals(3, held.write(new byte[1]).position(), up.err());
                 }
+                assertEquals(1, gate.read(name, 0, record -> {}));
             }
+            final List<ResourceInfo> all = gate.list("");
+            assertEquals(
+                    List.of(OF_FIRST, OF_SECOND),
+                    all.stream().map(ResourceInfo::name).toList());
+            assertEquals(all.subList(0, 1), gate.list("", "", 1));
+            assertEquals(all.subList(1, 2), gate.list("", OF_FIRST, 1));
         }
     }
 
@@ -132,6 +141,12 @@ class PartitionsTest {
                     assertEquals(sequence, healthy.read().orElseThrow().sequence());
                 }
                 assertFalse(write.isDone() || read.isDone(), write + " " + read);
+                assertEquals(200, gate.read(OF_FIRST, 0, record -> {}));
+                final InProcess list = InProcess.run(
+                        "list",
+                        "--url",
+                        "fencegate://?timeout=2s&gateway=localhost:" + port + ";localhost:" + (port + 2));
+                assertEquals(List.of(3, ""), List.of(list.exitCode(), list.out()), list.err());
             } finally {
                 second.signal("CONT");
             }

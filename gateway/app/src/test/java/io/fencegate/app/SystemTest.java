@@ -127,6 +127,47 @@ class SystemTest {
     }
 
     @Test
+    void aReadFromAnOffsetIsCompleteOrNamesTheFirstOffset() throws Exception {
+        final String ticket = acquired("offsets/a");
+        final InProcess empty = call("", "read", "offsets/a", "--from-offset", "0");
+        assertEquals(List.of(0, ""), List.of(empty.exitCode(), empty.out()), empty.err());
+        call("a\nb\nc\n", "write", "offsets/a", "--ticket", ticket);
+        call("", "trim", "offsets/a", "--before", "1", "--ticket", ticket);
+
+        assertEquals(
+                "b\nc\n", call("", "read", "offsets/a", "--from-offset", "1").out());
+        assertEquals(2, number(call("", "read", "offsets/a", "--json").out(), "offset"));
+        final InProcess trimmed = call("", "read", "offsets/a", "--from-offset", "0", "--json");
+        assertEquals(1, trimmed.exitCode());
+        assertEquals(1, number(trimmed.out(), "firstOffset"));
+        assertEquals(1, call("", "read", "offsets/a", "--from-offset", "4").exitCode());
+        assertEquals(
+                2, call("", "read", "offsets/a", "--from-offset", "1", "--all").exitCode());
+
+        final String listed = call("", "list", "offsets/", "--json").out();
+        assertTrue(
+                listed.startsWith(
+                        "{\"resource\":\"offsets/a\",\"firstOffset\":1,\"nextOffset\":3,\"bytes\":2,\"kept\":true,"),
+                listed);
+        assertEquals(
+                1,
+                call("", "list", "offsets/", "--after", "offsets/a")
+                        .out()
+                        .lines()
+                        .count());
+
+        try (Spawned follow =
+                Spawned.start(directory, "read", "offsets/a", "--from-offset", "2", "-f", "--dir", system.toString())) {
+            assertEquals("c", follow.line());
+            call("d\n", "write", "offsets/a", "--ticket", ticket);
+            assertEquals("d", follow.line());
+            call("", "delete", "offsets/a", "--ticket", ticket);
+            assertEquals(1, follow.awaitExit(), follow.err());
+            assertTrue(follow.err().contains("HISTORY_CHANGED"), follow.err());
+        }
+    }
+
+    @Test
     void aSecondHolderFencesTheFirstOne() {
         final String first = acquired("orders", "--ttl", "300ms");
         final InProcess hello = call("hello\n", "write", "orders", "--ticket", first);

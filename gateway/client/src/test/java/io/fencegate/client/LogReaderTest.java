@@ -35,8 +35,8 @@ class LogReaderTest {
     void start(@TempDir final Path directory) {
         driver = TestDriver.launch(directory.resolve("aeron"));
         gateway = new ScriptedReplays(driver.aeronDirectoryName());
-        client = FencegateClient.connect(TestDriver.config(directory.resolve("aeron"), 60_000, 60_000)
-                .withReconnect(1_000_000, 10_000_000));
+        client = FencegateClient.connect(
+                TestDriver.config(directory.resolve("aeron"), 60_000, 60_000).withReconnect(1_000_000, 10_000_000));
         reader = client.read("orders", 0);
     }
 

@@ -3,25 +3,22 @@ package io.fencegate.app.request;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputClosedException;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.LastRecord;
+import io.fencegate.client.LogReader;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.replay.RecordReplay;
+import io.fencegate.client.replay.ReplayListener;
 import io.fencegate.client.replay.ReplayRange;
-import io.fencegate.client.replay.ReplayedRecord;
 import io.fencegate.core.grant.Verdict;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "read",
         description = {
             "Print the last record of a resource, or its history.",
-            "Prints one payload per line. With --all or --from, the oldest record comes first.",
+            "Prints one payload per line. With --all, --from or --from-offset, the oldest record comes first.",
         },
         footer = {
             "",
@@ -41,20 +38,21 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate read orders --all",
             "  one",
             "  two",
+            "  $ fencegate read orders --from-offset 1",
+            "  two",
             "",
             "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written)"
-                    + " or TRIMMED (removed by retention); 2 invalid usage; 3 gateway unreachable; 4 the gateway was restored, or lost a"
-                    + " record that was printed."
+                    + " or TRIMMED (removed by a trim or by retention); 2 invalid usage; 3 gateway unreachable; 4 the"
+                    + " gateway was restored, or lost a record that was printed."
         })
 public final class ReadCommand extends ClientCommand {
     private static final int POLL_LIMIT = 64;
-    private static final int RECORDS_PER_FLUSH = 256;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     @Parameters(paramLabel = "NAME", description = "Name of the resource.")
     private String name;
 
-    @Option(names = "--all", description = "Print every retained record.")
+    @Option(names = "--all", description = "Print every retained record, and warn if earlier ones are gone.")
     private boolean all;
 
     @Option(
@@ -64,8 +62,15 @@ public final class ReadCommand extends ClientCommand {
     private String from;
 
     @Option(
+            names = "--from-offset",
+            paramLabel = "N",
+            description = "Print every record from offset N on, or fail with the first offset that remains. A resource"
+                    + " without records is empty. A deletion during the read fails it with HISTORY_CHANGED.")
+    private String fromOffset;
+
+    @Option(
             names = {"-f", "--follow"},
-            description = "Keep printing new records until Ctrl-C. Unless --all or --from is given, starts with the"
+            description = "Keep printing new records until Ctrl-C. Unless a start is given, starts with the"
                     + " last record, or with the next one if the resource is deleted.")
     private boolean follow;
 
@@ -73,8 +78,9 @@ public final class ReadCommand extends ClientCommand {
     private boolean raw;
 
     private ReplayRange range;
-    private int unflushed;
-    private boolean hasPrinted;
+    private long offset;
+    private RecordPrinter printer;
+    private boolean hasWarned;
 
     public ReadCommand(final Terminal terminal) {
         super(terminal, Target.GATEWAY);
@@ -83,6 +89,12 @@ public final class ReadCommand extends ClientCommand {
     @Override
     protected void prepare() {
         range = ReplayRange.of(requireName(name));
+        if (fromOffset != null && (all || from != null)) {
+            throw new CommandException(ExitCode.USAGE, "--from-offset cannot be combined with --all or --from");
+        }
+        if (fromOffset != null) {
+            offset = Formats.parseOffset("--from-offset", fromOffset);
+        }
         if (from != null) {
             range = rangeFrom();
         }
@@ -116,53 +128,89 @@ public final class ReadCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        if (follow) {
-            return follow(client);
-        }
-        if (!all && from == null) {
-            print(client.read(name));
+        printer = new RecordPrinter(terminal(), progress(), name, json(), raw);
+        if (fromOffset != null) {
+            readFromOffset(client);
+        } else if (follow || all || from != null) {
+            replay(client);
         } else {
-            try (RecordReplay replay = client.replay(range)) {
-                replay.readAll(this::print);
-            }
+            printer.print(client.read(name));
         }
-        terminal().flush();
+        if (!follow) {
+            terminal().flush();
+        }
         return ExitCode.DONE.code();
     }
 
-    private int follow(final FencegateClient client) {
+    private void readFromOffset(final FencegateClient client) {
+        try (LogReader reader = follow ? client.follow(name, offset) : client.read(name, offset)) {
+            reader.includeSnapshots();
+            if (follow) {
+                follow(() -> reader.poll(printer::print, POLL_LIMIT), reader::isConnected, reader::unreachable);
+            } else {
+                reader.readAll(printer::print);
+            }
+        }
+    }
+
+    private void replay(final FencegateClient client) {
+        try (RecordReplay replay = client.replay(all || from != null ? range : rangeFromLast(client))) {
+            final ReplayListener listener = record -> {
+                warnOfMissingHistory(replay);
+                printer.print(record);
+            };
+            if (follow) {
+                follow(() -> replay.poll(listener, POLL_LIMIT), replay::isBegun, replay::unreachable);
+            } else {
+                replay.readAll(listener);
+                warnOfMissingHistory(replay);
+            }
+        }
+    }
+
+    private void warnOfMissingHistory(final RecordReplay replay) {
+        if (all && !hasWarned && replay.isHistoryMissing()) {
+            hasWarned = true;
+            progress().close();
+            terminal()
+                    .printNotice("the history is incomplete: retention has removed earlier records of this resource;"
+                            + " use --from-offset 0 to fail instead");
+        }
+    }
+
+    private void follow(
+            final IntSupplier poll, final BooleanSupplier isConnected, final Supplier<RuntimeException> unreachable) {
         final ShutdownSignal shutdown = ShutdownSignal.install();
         Progress waiting = progress();
         boolean isWaiting = true;
         boolean hasStarted = false;
-        try (RecordReplay replay = client.replay(all || from != null ? range : rangeFromLast(client))) {
+        try {
             final long deadlineNs = System.nanoTime() + timeoutNs();
             while (!shutdown.isRequested()) {
-                if (replay.poll(this::print, POLL_LIMIT) == 0) {
+                if (poll.getAsInt() == 0) {
                     terminal().flush();
                     LockSupport.parkNanos(IDLE_NS);
                 }
-                if (replay.isBegun() && isWaiting) {
+                if (isConnected.getAsBoolean() && isWaiting) {
                     waiting.close();
                     isWaiting = false;
                     hasStarted = true;
-                } else if (!replay.isBegun() && !isWaiting) {
+                } else if (!isConnected.getAsBoolean() && !isWaiting) {
                     waiting = Progress.start(terminal(), "the gateway is unreachable; retrying");
                     isWaiting = true;
                 }
                 if (!hasStarted && deadlineNs - System.nanoTime() < 0) {
-                    throw replay.unreachable();
+                    throw unreachable.get();
                 }
             }
         } catch (final OutputClosedException closed) {
-            return ExitCode.DONE.code();
+            // The end of the output, as in a pipe to head, ends a follow normally.
         } finally {
             if (isWaiting) {
                 waiting.close();
             }
             shutdown.close();
         }
-        return ExitCode.DONE.code();
     }
 
     private ReplayRange rangeFromLast(final FencegateClient client) {
@@ -173,70 +221,6 @@ public final class ReadCommand extends ClientCommand {
                 return range.followingFromLast();
             }
             throw refused;
-        }
-    }
-
-    private void print(final LastRecord last) {
-        final JsonObject json =
-                json() ? identity(last.token(), last.sequence(), last.generation(), last.position()) : null;
-        print(json, last.payload());
-    }
-
-    private void print(final ReplayedRecord record) {
-        final byte[] payload = new byte[record.payload().capacity()];
-        record.payload().getBytes(0, payload);
-        final JsonObject json = json()
-                ? identity(record.token(), record.sequence(), record.generation(), record.position())
-                        .put(
-                                "time",
-                                Instant.ofEpochSecond(0, record.timestampNs()).toString())
-                : null;
-        if (!record.isDeletion()) {
-            print(json, payload);
-        } else if (json != null) {
-            print(json.put("deleted", true), payload);
-        } else {
-            terminal().printNotice("the resource was deleted: position=" + record.position());
-        }
-    }
-
-    private JsonObject identity(final long token, final long sequence, final long generation, final long position) {
-        return Formats.putToken(new JsonObject().put("verdict", "FOUND").put("resource", name), token)
-                .put("sequence", sequence)
-                .put("generation", generation)
-                .put("position", position);
-    }
-
-    private void print(final JsonObject json, final byte[] payload) {
-        if (!hasPrinted) {
-            hasPrinted = true;
-            progress().close();
-        }
-        if (json != null) {
-            terminal().out().println(withPayload(json, payload));
-        } else {
-            terminal().out().write(payload, 0, payload.length);
-            if (!raw) {
-                terminal().out().write('\n');
-            }
-        }
-        if (++unflushed == RECORDS_PER_FLUSH) {
-            unflushed = 0;
-            terminal().flush();
-        }
-    }
-
-    private static JsonObject withPayload(final JsonObject json, final byte[] payload) {
-        json.put("length", payload.length);
-        try {
-            return json.put(
-                    "payload",
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(payload))
-                            .toString());
-        } catch (final CharacterCodingException noText) {
-            return json.put("payloadBase64", Base64.getEncoder().encodeToString(payload));
         }
     }
 }

@@ -130,7 +130,8 @@ public final class ReplicatedLog implements AutoCloseable {
     }
 
     /** The wait also ends when the log does. */
-    private <T> Optional<HeldLock> await(final CompletableFuture<T> acquire, final Function<T, Optional<HeldLock>> lockOf)
+    private <T> Optional<HeldLock> await(
+            final CompletableFuture<T> acquire, final Function<T, Optional<HeldLock>> lockOf)
             throws InterruptedException {
         acquires.add(acquire);
         try {
@@ -156,7 +157,8 @@ public final class ReplicatedLog implements AutoCloseable {
 
     private void checkNotEnded() {
         if (completion.isDone()) {
-            final Throwable failure = completion.handle((none, thrown) -> thrown).join();
+            final Throwable failure =
+                    completion.handle((none, thrown) -> thrown).join();
             throw failure instanceof RuntimeException cause
                     ? cause
                     : new IllegalStateException("The log is closed: resource=" + name());

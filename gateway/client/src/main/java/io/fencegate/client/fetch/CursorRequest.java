@@ -86,7 +86,8 @@ public final class CursorRequest extends LinkRequest {
         return switch (cursor.failure()) {
             case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), loadsSnapshots);
             case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.recordOffset());
-            case OFFSET_MISMATCH -> new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
+            case OFFSET_MISMATCH ->
+                new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
             case CORRUPT_PAYLOAD ->
                 new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "offset=" + cursor.recordOffset() + check);
             default -> new RefusedException(cursor.failure(), resource, 0, "");

@@ -65,10 +65,12 @@ final class FetchAdapter implements FragmentHandler {
             case ResourcesDecoder.TEMPLATE_ID -> onResources(buffer, body, bodyLength);
             case RequestRefusedDecoder.TEMPLATE_ID ->
                 block >= RequestRefusedDecoder.BLOCK_LENGTH
-                        && onRefused(refused.wrap(buffer, body, block, header.version()).verdict());
+                        && onRefused(refused.wrap(buffer, body, block, header.version())
+                                .verdict());
             case ReplayEndedDecoder.TEMPLATE_ID ->
                 block >= ReplayEndedDecoder.BLOCK_LENGTH
-                        && onRefused(ended.wrap(buffer, body, block, header.version()).verdict());
+                        && onRefused(ended.wrap(buffer, body, block, header.version())
+                                .verdict());
             default -> false;
         };
     }

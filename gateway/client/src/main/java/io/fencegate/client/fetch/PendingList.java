@@ -75,7 +75,8 @@ public final class PendingList {
     public List<ResourceInfo> result() {
         for (final PageRequest request : partitions) {
             if (request.failure() != null) {
-                throw new RefusedException(request.failure(), prefix, 0, "during=list partition=" + request.partition());
+                throw new RefusedException(
+                        request.failure(), prefix, 0, "during=list partition=" + request.partition());
             }
         }
         return partitions.stream()

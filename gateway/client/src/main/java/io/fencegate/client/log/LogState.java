@@ -48,7 +48,8 @@ public interface LogState {
      * @param clear empties the state
      * @return the state
      */
-    static LogState ofText(final Consumer<String> apply, final Supplier<Stream<String>> snapshot, final Runnable clear) {
+    static LogState ofText(
+            final Consumer<String> apply, final Supplier<Stream<String>> snapshot, final Runnable clear) {
         return new TextState(apply, snapshot, clear);
     }
 }

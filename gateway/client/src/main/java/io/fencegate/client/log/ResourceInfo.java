@@ -12,4 +12,10 @@ package io.fencegate.client.log;
  * @param isKept whether retention leaves the records that its holder has not trimmed
  */
 public record ResourceInfo(
-        String name, long firstOffset, long nextOffset, long bytes, long fenceToken, long lastWriteNs, boolean isKept) {}
+        String name,
+        long firstOffset,
+        long nextOffset,
+        long bytes,
+        long fenceToken,
+        long lastWriteNs,
+        boolean isKept) {}

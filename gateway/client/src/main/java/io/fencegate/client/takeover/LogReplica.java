@@ -182,7 +182,11 @@ public final class LogReplica {
             final long offsetFirst = catchUp();
             checkEndsAt(tail, next);
             position = new LogPosition(
-                    tail.offsetNext(), position.incarnation(), tail.lastGeneration(), tail.lastPosition(), tail.gateway());
+                    tail.offsetNext(),
+                    position.incarnation(),
+                    tail.lastGeneration(),
+                    tail.lastPosition(),
+                    tail.gateway());
             if (offsetFirst > 0 && !isRecoverable()) {
                 snapshot(next);
             }

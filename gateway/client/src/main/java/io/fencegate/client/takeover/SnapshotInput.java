@@ -56,7 +56,8 @@ final class SnapshotInput extends InputStream {
     private boolean hasBytes() throws IOException {
         while (index == limit && !isLastChunk) {
             if (isBroken()) {
-                throw new IOException("The snapshot was replaced, or the gateway failed, while it was loaded.", failure);
+                throw new IOException(
+                        "The snapshot was replaced, or the gateway failed, while it was loaded.", failure);
             }
             nextChunk();
         }

@@ -9,10 +9,12 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
+import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.testkit.EmbeddedFencegate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -52,6 +54,26 @@ class ExternalLockTest {
                         .getMessage();
                 assertTrue(silence.contains("lock service"), silence);
             }
+        }
+    }
+
+    @Test
+    void aLogIsTakenOverWithAnExternalToken() throws Exception {
+        tokens.addAll(List.of(1L, 2L));
+        try (EmbeddedFencegate kit = EmbeddedFencegate.startExternal(Issuer.Kind.ETCD);
+                FencegateConnection gate = FencegateConnection.connect(kit.url(), service)) {
+            final List<String> entries = new ArrayList<>();
+            final LogState state = LogState.ofText(entries::add, entries::stream, entries::clear);
+            for (final String entry : List.of("a", "b")) {
+                entries.clear();
+                try (ReplicatedLog log = gate.log("external", state);
+                        HeldLog held = log.takeOver()) {
+                    held.append(entry);
+                    held.snapshot();
+                }
+            }
+            assertEquals(List.of("a", "b"), entries);
+            assertEquals(0, open.get());
         }
     }
 

@@ -68,7 +68,8 @@ public final class RecordQueue {
         }
         final int used = tail - head;
         final byte[] old = buffer.byteArray();
-        final byte[] array = used + length <= old.length ? old : new byte[BitUtil.findNextPositivePowerOfTwo(used + length)];
+        final byte[] array =
+                used + length <= old.length ? old : new byte[BitUtil.findNextPositivePowerOfTwo(used + length)];
         System.arraycopy(old, head, array, 0, used);
         buffer.wrap(array);
         committed -= head;

@@ -232,7 +232,8 @@ class FetchCursorTest {
         final List<String> texts = new ArrayList<>();
         final RecordQueue records = cursor.records();
         while (records.next()) {
-            texts.add(records.offset() + (records.has(RecordQueue.LOAD) ? "=load " : "=")
+            texts.add(records.offset()
+                    + (records.has(RecordQueue.LOAD) ? "=load " : "=")
                     + records.buffer().getStringWithoutLengthUtf8(records.payloadOffset(), records.payloadLength()));
         }
         return texts;
