@@ -366,11 +366,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return nowNs;
     }
 
-    /** {@return whether requests can be sent} */
+    /** {@return whether the {@code Hello} has yet to be sent} */
     boolean isConnecting() {
         return state == GatewaySessionState.CONNECTING;
     }
 
+    /** {@return whether requests can be sent} */
     public boolean isActive() {
         return state == GatewaySessionState.ACTIVE;
     }
