@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Shows on standard error what a command is waiting for, once the wait exceeds two seconds. On a terminal the line
- * counts seconds and is erased afterwards; elsewhere it is printed once.
+ * counts seconds and is erased afterwards; elsewhere it is printed once for each phase.
  *
  * <p>The command's thread starts, updates and closes it. A thread of its own prints.
  */
@@ -20,6 +20,7 @@ public final class Progress implements AutoCloseable {
     private final long quietNs;
     private String message;
     private boolean isShown;
+    private boolean isPhasePrinted;
     private boolean isClosed;
 
     private Progress(final Terminal terminal, final String message, final long quietNs) {
@@ -53,6 +54,14 @@ public final class Progress implements AutoCloseable {
         }
     }
 
+    /** Replaces the message with that of another kind of wait, which is printed even if the last one was. */
+    public void beginPhase(final String next) {
+        synchronized (lock) {
+            update(next);
+            isPhasePrinted = false;
+        }
+    }
+
     /** Stops the indicator, and erases its line on a terminal. */
     @Override
     public void close() {
@@ -71,22 +80,25 @@ public final class Progress implements AutoCloseable {
             try {
                 await(quietNs);
                 while (!isClosed) {
-                    if (!terminal.screen().errIsTerminal()) {
+                    if (terminal.screen().errIsTerminal()) {
+                        paint();
+                    } else if (!isPhasePrinted) {
+                        isPhasePrinted = true;
                         terminal.printNotice(message);
-                        return;
                     }
-                    final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-                    terminal.err()
-                            .print(ERASE_LINE
-                                    + terminal.screen().err(TextStyle.FAINT, message + " (" + seconds + " s)"));
-                    terminal.err().flush();
-                    isShown = true;
                     await(REPAINT_NS);
                 }
             } catch (final InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private void paint() {
+        final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+        terminal.err().print(ERASE_LINE + terminal.screen().err(TextStyle.FAINT, message + " (" + seconds + " s)"));
+        terminal.err().flush();
+        isShown = true;
     }
 
     private void await(final long timeNs) throws InterruptedException {

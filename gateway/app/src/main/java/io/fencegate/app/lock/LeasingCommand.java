@@ -114,10 +114,14 @@ abstract class LeasingCommand extends ClientCommand {
                 LockSupport.parkNanos(IDLE_NS);
             }
             if (pending.place() != position) {
+                final String message =
+                        "waiting for the lease on resource=" + name + ", position " + pending.place() + " in the queue";
+                if (position == 0) {
+                    progress().beginPhase(message);
+                } else {
+                    progress().update(message);
+                }
                 position = pending.place();
-                progress()
-                        .update("waiting for the lease on resource=" + name + ", position " + position
-                                + " in the queue");
             }
             if (signals.hasSignal() && !isCancelled) {
                 pending.cancel();

@@ -29,6 +29,17 @@ class ProgressTest {
     }
 
     @Test
+    void aFileGetsAnotherLineForAnotherPhase() {
+        try (Progress progress = Progress.start(terminal(Screen.NONE), "waiting for a leader", 0)) {
+            await("leader\n");
+            progress.beginPhase("waiting in the queue");
+            await("queue\n");
+        }
+
+        assertEquals("fencegate: waiting for a leader\nfencegate: waiting in the queue\n", text());
+    }
+
+    @Test
     void aTerminalGetsALineThatChangesAndGoesAway() {
         final Progress progress =
                 Progress.start(terminal(new Screen(true, true, true, true)), "waiting for a leader", 0);
