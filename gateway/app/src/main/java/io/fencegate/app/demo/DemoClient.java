@@ -35,7 +35,7 @@ public final class DemoClient {
      * Serves requests until standard input ends.
      *
      * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the port
-     *     of a {@link NaiveStorage}; then optionally a label
+     *     of a {@link NaiveStorage}; then optionally a label; then optionally the name of a ledger to keep
      * @throws IOException if the storage is unreachable
      */
     public static void main(final String[] args) throws IOException, InterruptedException {
@@ -46,11 +46,14 @@ public final class DemoClient {
         final long callTimeoutNs = TimeUnit.SECONDS.toNanos(30);
         config = config.withTimeouts(callTimeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS, callTimeoutNs);
         try (FencegateClient client = FencegateClient.connect(config);
-                DemoStorage storage =
-                        isFenced ? new FencedStorage(client) : new UnfencedStorage(Integer.parseInt(args[2]))) {
+                DemoStorage storage = isFenced ? fenced(client, args) : new UnfencedStorage(Integer.parseInt(args[2]))) {
             System.out.println(LineMessage.of("ready").with("clientId", String.format("%016x", client.clientId())));
             new DemoClient(client, storage).serve();
         }
+    }
+
+    private static DemoStorage fenced(final FencegateClient client, final String[] args) {
+        return args.length > 4 ? new LedgerStorage(client, args[4]) : new FencedStorage(client);
     }
 
     private void serve() throws IOException, InterruptedException {
@@ -59,6 +62,7 @@ public final class DemoClient {
             final LineMessage request = requests.take(POLL_MS);
             if (request == null) {
                 client.poll();
+                storage.poll();
             } else {
                 System.out.println(execute(request));
             }
@@ -72,7 +76,7 @@ public final class DemoClient {
                 case "open" -> storage.open(grant);
                 case "write" -> storage.write(request.text("text"));
                 case "read" -> read(request);
-                default -> throw new IllegalArgumentException("unknown demo command: " + request.type());
+                default -> storage.execute(request.type());
             };
         } catch (final FencegateException failed) {
             return LineMessage.of("failed").with("reason", failed.getMessage());

@@ -55,6 +55,11 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean replicated;
 
     @Option(
+            names = "--takeover",
+            description = "Keep a ledger in a log, and let a hot standby take over from the paused leader.")
+    private boolean takeover;
+
+    @Option(
             names = "--profile",
             paramLabel = "NAME",
             description = "Profile of the demo's servers: laptop (default), pinned or server.")
@@ -69,6 +74,10 @@ public final class DemoCommand implements Callable<Integer> {
         if (replicated && unfenced) {
             throw new CommandException(ExitCode.USAGE, "--replicated cannot be combined with --unfenced; choose one");
         }
+        if (takeover && (replicated || unfenced)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--takeover cannot be combined with --replicated or --unfenced; choose one");
+        }
         // Fails before any process starts if the profile needs cores that this host lacks.
         Pinning.of(Configuration.of(
                 Settings.all(),
@@ -79,6 +88,8 @@ public final class DemoCommand implements Callable<Integer> {
                 new UnfencedScenario(deployment, report).run();
             } else if (replicated) {
                 new ReplicatedScenario(deployment, report).run();
+            } else if (takeover) {
+                new TakeoverScenario(deployment, report).run();
             } else {
                 new FencedScenario(deployment, report).run();
             }
@@ -99,7 +110,7 @@ public final class DemoCommand implements Callable<Integer> {
             terminal.print("BROKEN: " + String.join("; ", report.broken()));
         } else if (unfenced) {
             terminal.print("A lock alone did not protect the file. The same scenario with fencing: fencegate demo");
-        } else if (replicated) {
+        } else if (replicated || takeover) {
             terminal.print("All " + report.checks() + " properties held.");
         } else {
             terminal.print("All " + report.checks()

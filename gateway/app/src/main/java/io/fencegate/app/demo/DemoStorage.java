@@ -26,6 +26,14 @@ interface DemoStorage extends AutoCloseable {
      */
     LineMessage write(String text) throws IOException;
 
+    /** Executes a command that only this kind of storage has. */
+    default LineMessage execute(final String command) {
+        throw new IllegalArgumentException("unknown demo command: " + command);
+    }
+
+    /** Does the work that is due between two requests. */
+    default void poll() {}
+
     @Override
     void close();
 }

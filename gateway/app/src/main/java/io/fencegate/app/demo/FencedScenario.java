@@ -13,6 +13,7 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import java.nio.file.Path;
 import java.util.List;
+import io.fencegate.app.cli.Formats;
 
 /**
  * The demo with a gateway: the late write is refused, and acknowledged writes survive a crash of the gateway.
@@ -47,7 +48,7 @@ final class FencedScenario {
         steps.runFirstHolder();
         steps.runSecondHolder();
         final LineMessage late = steps.resumeFirstHolder();
-        printRefusal(late);
+        report.step("gateway", ScenarioSteps.describeLateWrite(late));
 
         gateway.process().kill();
         report.step("gateway", "is killed (kill -9)");
@@ -68,16 +69,6 @@ final class FencedScenario {
         checkJournal(steps);
     }
 
-    private void printRefusal(final LineMessage late) {
-        report.step(
-                "gateway",
-                late.type().equals("refused")
-                        ? "refuses A's write: " + late.text("verdict") + ", token "
-                                + Formats.token(late.number("token")) + " is fenced by token "
-                                + Formats.token(late.number("fenceToken"))
-                        : "responds to A's write: " + late.describe());
-    }
-
     private void checkResponses(
             final ScenarioSteps steps, final LineMessage late, final LineMessage found, final LineMessage next) {
         final LineMessage last = steps.lastOfB();
@@ -85,10 +76,7 @@ final class FencedScenario {
         report.check("B's token is higher than A's", steps.tokenB() > steps.tokenA());
         report.check(
                 "A's late write was refused: STALE_TOKEN, naming both tokens",
-                late.type().equals("refused")
-                        && late.text("verdict").equals(Verdict.STALE_TOKEN.name())
-                        && late.number("token") == steps.tokenA()
-                        && late.number("fenceToken") == steps.tokenB());
+                ScenarioSteps.isStale(late, steps.tokenA(), steps.tokenB()));
         report.check(
                 "the last acknowledged record survived kill -9 at the same position",
                 found.text("text").equals("line 3 by B")

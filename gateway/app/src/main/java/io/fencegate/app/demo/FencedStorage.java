@@ -56,7 +56,7 @@ final class FencedStorage implements DemoStorage {
         CloseHelper.close(writer);
     }
 
-    private static LineMessage refusal(final RefusedException refused) {
+    static LineMessage refusal(final RefusedException refused) {
         return LineMessage.of("refused")
                 .with("verdict", refused.verdict())
                 .with("token", refused.token())

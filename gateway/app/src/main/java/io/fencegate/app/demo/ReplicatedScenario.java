@@ -15,7 +15,6 @@ import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.app.stat.GatewayLeader;
-import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.LogicalHash;
@@ -32,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
+import io.fencegate.app.cli.ExitCode;
 
 /**
  * The demo with three gateway members: the leader is killed and its data deleted while a client writes.
@@ -226,10 +226,7 @@ final class ReplicatedScenario {
     }
 
     private static boolean isStale(final LineMessage response, final ScenarioSteps steps) {
-        return response.type().equals("refused")
-                && response.text("verdict").equals(Verdict.STALE_TOKEN.name())
-                && response.number("token") == steps.tokenA()
-                && response.number("fenceToken") == steps.tokenB();
+        return ScenarioSteps.isStale(response, steps.tokenA(), steps.tokenB());
     }
 
     /** Returns the first value that passes, or the last one when time is up. */

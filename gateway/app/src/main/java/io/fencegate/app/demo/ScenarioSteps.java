@@ -6,11 +6,13 @@ import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.WorkerProcess;
+import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import io.fencegate.app.config.Settings;
 
 /**
- * The steps that all demo scenarios share: client A is paused until its lease expires, and client B takes over.
+ * The steps that the demo scenarios share: client A is paused until its lease expires, and client B takes over.
  *
  * <p>Not thread-safe.
  */
@@ -130,6 +132,22 @@ final class ScenarioSteps {
     /** Returns every acknowledged line, in order. */
     List<String> acknowledged() {
         return acknowledged;
+    }
+
+    /** Describes the gateway's response to A's late write. */
+    static String describeLateWrite(final LineMessage late) {
+        return late.type().equals("refused")
+                ? "refuses A's write: " + late.text("verdict") + ", token " + Formats.token(late.number("token"))
+                        + " is fenced by token " + Formats.token(late.number("fenceToken"))
+                : "responds to A's write: " + late.describe();
+    }
+
+    /** Returns whether a response refuses a token as stale, and names the fence. */
+    static boolean isStale(final LineMessage response, final long token, final long fenceToken) {
+        return response.type().equals("refused")
+                && response.text("verdict").equals(Verdict.STALE_TOKEN.name())
+                && response.number("token") == token
+                && response.number("fenceToken") == fenceToken;
     }
 
     private static String describe(final LineMessage written) {
