@@ -119,6 +119,7 @@ final class BackupSteps {
         }
         partition.model().restore(newest.range.positionFirst(), newest.range.positionLast());
         partition.switchTo(restored);
+        product.await("a standby to notice the restore", partition.load().logs()::hasNoticedRestore);
         partition.load().expectRestore();
         newest = null;
         targets++;

@@ -4,6 +4,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.Followers;
 import io.fencegate.verification.combined.client.WriteLoad;
+import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Product;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import io.fencegate.verification.combined.client.ContentCheck;
 
 /** One partition with its gateway, its clients and the model of its contents. Not thread-safe. */
 final class PartitionRun implements AutoCloseable {
@@ -127,6 +129,13 @@ final class PartitionRun implements AutoCloseable {
         awaitUnderFullLoad(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
     }
 
+    /** Resumes the load, and returns once the kept resources were taken over and written again. */
+    void awaitLogTurn() {
+        final long turns = load.logs().turns();
+        load.resume();
+        product.await("a take-over", () -> load.logs().turns() > turns);
+    }
+
     /** Waits for a condition that writes bring about, and meanwhile lets the load run without rests. */
     void awaitUnderFullLoad(final String what, final BooleanSupplier condition) {
         load.skipRests(true);
@@ -137,7 +146,8 @@ final class PartitionRun implements AutoCloseable {
     /** Compares the gateway and the followers with the model. */
     void check() {
         pauseLoad();
-        contents.checkGateway(gateway, model, model.positionLast());
+        contents.checkGateway(gateway, model, LogModel.LIVE);
+        product.await("the readers of the kept resources to catch up", load.logs()::areReadersCaughtUp);
         followers.check(() -> ContentCheck.positionFirst(gateway));
         checkRetained(ContentCheck.positionFirst(gateway));
     }

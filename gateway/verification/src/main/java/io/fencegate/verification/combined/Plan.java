@@ -68,7 +68,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
     private static Map<String, String> smallLimits() {
         return new TreeMap<>(Map.of(
                 Settings.JOURNAL_SEGMENT_LENGTH.name(), "1m",
-                Settings.FENCES_CAPACITY.name(), "8",
+                Settings.FENCES_CAPACITY.name(), "10",
                 Settings.GATEWAY_SNAPSHOT_LENGTH.name(), "1m",
                 Settings.GATEWAY_LOG_BUDGET.name(), "2m",
                 Settings.GATEWAY_WARM_UP.name(), "0",

@@ -1,6 +1,8 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.client.LogLoad;
+import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.ResultLine;
 
 /** Counts what a run has exercised, so that one that did nothing cannot pass for a test. Thread-safe. */
@@ -12,6 +14,11 @@ final class Totals {
     private long backups;
     private long reclaims;
     private long trimmed;
+    private long takeOvers;
+    private long snapshots;
+    private long largeBatches;
+    private long followedByOffset;
+    private long keptRead;
 
     synchronized void onStep() {
         steps++;
@@ -25,6 +32,12 @@ final class Totals {
         backups += backupCount;
         reclaims += journal.reclaims();
         trimmed += partition.trimmed();
+        final LogLoad logs = partition.load().logs();
+        takeOvers += logs.turns();
+        snapshots += logs.snapshots();
+        largeBatches += logs.largeBatches();
+        followedByOffset += logs.followed();
+        keptRead += partition.contents().keptRead();
     }
 
     synchronized ResultLine addTo(final ResultLine line) {
@@ -34,6 +47,11 @@ final class Totals {
                 .with("followed", followed)
                 .with("backupsRestored", backups)
                 .with("reclaimsRetained", reclaims)
-                .with("trimmed", trimmed);
+                .with("trimmed", trimmed)
+                .with("takeOvers", takeOvers)
+                .with("snapshots", snapshots)
+                .with("largeBatches", largeBatches)
+                .with("followedByOffset", followedByOffset)
+                .with("keptRead", keptRead);
     }
 }

@@ -39,5 +39,10 @@ class CombinedIT {
         assertTrue(summary.get("backupsRestored") >= 2, run::toString);
         assertTrue(summary.get("reclaimsRetained") > 0, run::toString);
         assertTrue(summary.get("trimmed") > 0, run::toString);
+        assertTrue(summary.get("takeOvers") >= 24, run::toString);
+        assertTrue(summary.get("snapshots") > 0, run::toString);
+        assertTrue(summary.get("largeBatches") > 0, run::toString);
+        assertTrue(summary.get("followedByOffset") > 100, run::toString);
+        assertTrue(summary.get("keptRead") > 0, run::toString);
     }
 }

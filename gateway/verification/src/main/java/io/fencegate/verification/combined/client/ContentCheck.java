@@ -3,7 +3,9 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
+import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.replay.RecordReplay;
@@ -13,6 +15,8 @@ import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.combined.model.LogModel;
+import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
@@ -24,7 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
+import io.fencegate.client.FencegateClient;
 
 /** Compares what a gateway serves, and what a journal stores, with the model. Failures are thrown as a VIOLATION. */
 public final class ContentCheck {
@@ -32,6 +38,7 @@ public final class ContentCheck {
 
     private final Product product;
     private final String aeronDirectory;
+    private long keptRead;
 
     /**
      * What a journal holds.
@@ -48,25 +55,93 @@ public final class ContentCheck {
         this.aeronDirectory = aeronDirectory;
     }
 
-    /** Reads and replays every resource at a gateway that nobody writes to, and whose journal ends at a position. */
-    public void checkGateway(final Gateway gateway, final PartitionModel model, final long positionLast) {
+    /** Returns how many records of kept resources were read from before the start of history. */
+    public long keptRead() {
+        return keptRead;
+    }
+
+    /**
+     * Reads, replays and lists every resource at a gateway that nobody writes to.
+     *
+     * @param to the position at which its journal ends, or {@link LogModel#LIVE}
+     */
+    public void checkGateway(final Gateway gateway, final PartitionModel model, final long to) {
         try (FencegateClient client =
                 FencegateClient.connect(ClientConfig.of(aeronDirectory).withGateway(gateway.channel()))) {
             for (final ResourceModel resource : model.resources()) {
-                product.await(
-                        "a replay of " + resource.name(), () -> tryCheck(client, gateway, resource, positionLast));
+                await(gateway, resource.name(), source -> tryCheck(source, client, gateway, resource, to));
             }
+            for (final LogModel log : model.logs()) {
+                await(gateway, log.name(), source -> tryCheck(source, client, gateway, log, to));
+            }
+            await(gateway, model.ledger().name(), source -> checkNewStandby(source, client, model.ledger(), to));
         }
     }
 
     private static boolean tryCheck(
-            final FencegateClient client, final Gateway gateway, final ResourceModel resource, final long to) {
-        final String source = "the gateway at " + gateway.addresses();
-        try {
-            resource.checkLast(source, read(client, resource.name()), to);
-            final List<StoredRecord> records = replay(client, resource.name());
-            resource.checkHistory(source, records, positionFirst(gateway), to);
+            final String source,
+            final FencegateClient client,
+            final Gateway gateway,
+            final ResourceModel resource,
+            final long to) {
+        resource.checkLast(source, read(client, resource.name()), to);
+        final List<StoredRecord> replayed = replay(client, resource.name());
+        resource.checkHistory(source, replayed, positionFirst(gateway), to);
+
+        final Optional<OffsetView> view = OffsetView.readAll(source, client, resource.name(), false);
+        if (view.isPresent()) {
+            final long positionDeleted = replayed.stream()
+                    .filter(record -> record.content() == StoredRecord.DELETION)
+                    .mapToLong(StoredRecord::position)
+                    .max()
+                    .orElse(0);
+            final List<StoredRecord> records =
+                    view.get().records().stream().map(OffsetRecord::stored).toList();
+            resource.checkHistory(
+                    source + ", read by offset,", records, Math.max(positionFirst(gateway), positionDeleted + 1), to);
+            resource.checkOffsets(source, view.get().records());
+        }
+        return view.isPresent();
+    }
+
+    private boolean tryCheck(
+            final String source,
+            final FencegateClient client,
+            final Gateway gateway,
+            final LogModel log,
+            final long to) {
+        final Optional<OffsetView> view = OffsetView.readAll(source, client, log.name(), true);
+        if (view.isPresent()) {
+            log.checkRead(source, view.get().records(), view.get().offsetNext(), to);
+            final long positionFirst = positionFirst(gateway);
+            keptRead += view.get().records().stream()
+                    .filter(record -> record.stored().position() < positionFirst)
+                    .count();
+        }
+        return view.isPresent();
+    }
+
+    private static boolean checkNewStandby(
+            final String source, final FencegateClient client, final LogModel ledger, final long to) {
+        final DigestState state = new DigestState();
+        try (PolledLog standby = client.log(ledger.name(), state)) {
+            standby.catchUp();
+            ledger.checkEnd("a new standby of " + source, standby.nextOffset(), to);
+            ledger.checkState("a new standby of " + source, standby.nextOffset(), state.digest());
             return true;
+        } catch (final HistoryTrimmedException noSnapshot) {
+            throw Product.violation("a new standby of " + source + " has failed: " + noSnapshot.getMessage());
+        }
+    }
+
+    /** Repeats a check until it returns true. It gets the gateway's description. */
+    private void await(final Gateway gateway, final String name, final Predicate<String> check) {
+        product.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses(), name, check));
+    }
+
+    private static boolean attempt(final String source, final String name, final Predicate<String> check) {
+        try {
+            return check.test(source);
         } catch (final NotReachableException electing) {
             return false;
         } catch (final FencegateException failed) {
@@ -74,7 +149,7 @@ public final class ContentCheck {
                 // Automatic retention can overtake a replay.
                 return false;
             }
-            throw Product.violation(source + " cannot serve " + resource.name() + ": " + failed.getMessage());
+            throw Product.violation(source + " cannot serve " + name + ": " + failed.getMessage());
         }
     }
 
@@ -137,7 +212,8 @@ public final class ContentCheck {
             do {
                 count = reader.poll(
                         record -> {
-                            if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
+                            if (record.kind() == RecordView.Kind.WRITE_ACCEPTED
+                                    && !isOfLog(journal, model, reader, record)) {
                                 records.computeIfAbsent(reader.resource(record), name -> new ArrayList<>())
                                         .add(stored(
                                                 record.token(),
@@ -163,6 +239,21 @@ public final class ContentCheck {
             }
             return range;
         }
+    }
+
+    /** Returns whether a write is of a kept resource, and then checks it. */
+    private static boolean isOfLog(
+            final Path journal, final PartitionModel model, final JournalReader reader, final RecordView record) {
+        for (final LogModel log : model.logs()) {
+            if (log.name().equals(reader.resource(record))) {
+                final StoredRecord stored = stored(record.token(), record.position(), false, record.bytes());
+                log.checkRecord(
+                        "the journal " + journal,
+                        new OffsetRecord(reader.offset(record), stored, record.flags() != 0, record.isBatchEnd()));
+                return true;
+            }
+        }
+        return false;
     }
 
     private static StoredRecord stored(

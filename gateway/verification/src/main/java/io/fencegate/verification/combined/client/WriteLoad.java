@@ -13,7 +13,6 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
-import io.fencegate.verification.combined.system.Product;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,17 +23,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import io.fencegate.client.connection.FencegateConnection;
 
 /**
- * A thread that locks, writes and deletes a partition's resources through the thread-safe API, and records that in the
- * model. It also locks short-lived names, which makes the gateway reclaim fences. It starts paused. One other thread
- * controls it.
+ * Two threads that write to a partition through one connection of the thread-safe API, and record that in the model.
+ * One locks, writes and deletes the resources that are not kept. It also locks short-lived names, which makes the
+ * gateway reclaim fences. The other runs the {@link LogLoad}. They start paused. One other thread controls them.
  */
 public final class WriteLoad implements AutoCloseable {
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private static final long REST_SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long REST_LOGS_NS = TimeUnit.MILLISECONDS.toNanos(150);
     private static final int WRITES_PER_LOCK_MAX = 12;
     private static final int PAYLOAD_LENGTH_MAX = 16 << 10;
 
@@ -43,51 +43,59 @@ public final class WriteLoad implements AutoCloseable {
     private final PartitionModel model;
     private final Random random;
     private final Iterator<String> shortLivedNames;
-    private final Thread thread;
+    private final LogLoad logs;
+    private final LoadThread writeThread;
+    private final LoadThread logThread;
     private volatile FencegateConnection connection;
-    private volatile Throwable failure;
-    private volatile boolean isClosed;
     private volatile boolean skipsRests;
     private volatile boolean isRestoreUnreported;
-    private boolean isPaused = true;
-    private boolean isBusy;
     private long payloads;
 
-    /** Starts the thread. */
+    /** Starts the threads. */
     public WriteLoad(final PartitionModel model, final Random random) {
         this.model = model;
         this.random = random;
         shortLivedNames = model.names("job-").iterator();
-        thread = new Thread(this::run, "load-" + model.index());
-        thread.setDaemon(true);
-        thread.start();
+        logs = new LogLoad(model, new Random(random.nextLong()));
+        writeThread = new LoadThread(
+                "load-" + model.index(), () -> attempt(this::holdOneLock), () -> skipsRests ? REST_SHORT_NS : REST_NS);
+        logThread = new LoadThread("logs-" + model.index(), () -> attempt(this::holdLogs), () -> REST_LOGS_NS);
+    }
+
+    /** Returns the load on the kept resources. */
+    public LogLoad logs() {
+        return logs;
     }
 
     /** Replaces the connection. The load must be paused. */
     public void connect(final String url) {
         if (connection != null) {
+            logs.close();
             connection.close();
         }
         connection = FencegateConnection.connect(url);
+        logs.open(connection);
     }
 
-    /** Requires the library to report once, before the next write, that the gateway was restored. */
+    /** Requires the library to report a restore once, before the next write, and replaces the logs' readers. */
     public void expectRestore() {
         isRestoreUnreported = true;
+        logs.open(connection);
     }
 
-    /** Asks the thread to pause, and returns whether it has, with no lock held. */
-    public synchronized boolean tryPause() {
-        isPaused = true;
-        return !isBusy;
+    /** Asks the threads to pause, and returns whether they have, with no lock held. */
+    public boolean tryPause() {
+        final boolean areLogsPaused = logThread.tryPause();
+        return writeThread.tryPause() && areLogsPaused;
     }
 
-    /** Lets the thread go on. */
-    public synchronized void resume() {
-        isPaused = false;
+    /** Lets the threads go on. */
+    public void resume() {
+        writeThread.resume();
+        logThread.resume();
     }
 
-    /** Sets whether the thread takes one lock right after the other. */
+    /** Sets whether the first thread takes one lock right after the other. */
     public void skipRests(final boolean isOn) {
         skipsRests = isOn;
     }
@@ -104,44 +112,32 @@ public final class WriteLoad implements AutoCloseable {
 
     /** Throws a VIOLATION if the library has thrown what no injected fault explains. */
     public void check() {
-        if (failure != null) {
-            throw Product.violation("the writer of partition " + model.index() + " failed: " + failure);
-        }
+        writeThread.check();
+        logThread.check();
     }
 
     @Override
     public void close() {
-        isClosed = true;
+        writeThread.close();
+        logThread.close();
         if (connection != null) {
             connection.close();
         }
     }
 
-    private void run() {
+    private void attempt(final LoadThread.Work work) throws InterruptedException {
         try {
-            while (!isClosed) {
-                if (tryBegin()) {
-                    try {
-                        holdOneLock();
-                    } catch (final RuntimeException failed) {
-                        requireExpected(failed);
-                    }
-                    end();
-                }
-                LockSupport.parkNanos(skipsRests ? REST_SHORT_NS : REST_NS);
-            }
-        } catch (final InterruptedException | RuntimeException | Error unexpected) {
-            failure = isClosed ? null : unexpected;
+            work.run();
+        } catch (final RuntimeException failed) {
+            requireExpected(failed);
         }
     }
 
-    private synchronized boolean tryBegin() {
-        isBusy = !isPaused;
-        return isBusy;
-    }
-
-    private synchronized void end() {
-        isBusy = false;
+    /** The connection reports a restore only once, and the other thread checks that it does. */
+    private void holdLogs() throws InterruptedException {
+        if (!isRestoreUnreported) {
+            logs.takeTurn();
+        }
     }
 
     private void holdOneLock() throws InterruptedException {
@@ -195,6 +191,7 @@ public final class WriteLoad implements AutoCloseable {
         if (isRestoreUnreported) {
             throw new IllegalStateException("a write was acknowledged before the restore was reported");
         }
+        write.onOffset(receipt.offset());
         write.onAcknowledged(receipt.position());
         acknowledged.incrementAndGet();
     }

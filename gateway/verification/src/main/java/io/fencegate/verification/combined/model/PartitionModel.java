@@ -10,17 +10,21 @@ public final class PartitionModel {
     /** The number of partitions. */
     public static final int COUNT = 2;
 
-    /** The number of resources with records in each partition. */
+    /** The number of resources in each partition that get records and are not kept. */
     public static final int RESOURCES = 5;
 
     private final int index;
     private final List<ResourceModel> resources;
+    private final LogModel ledger;
+    private final LogModel archive;
     private volatile long trimmedBefore = 1;
 
     /** Creates the model of an empty partition. */
     public PartitionModel(final int index) {
         this.index = index;
         resources = names("order-").limit(RESOURCES).map(ResourceModel::new).toList();
+        ledger = new LogModel(names("ledger-").findFirst().orElseThrow());
+        archive = new LogModel(names("archive-").findFirst().orElseThrow());
     }
 
     /** Returns an endless series of names that belong to this partition. */
@@ -35,14 +39,31 @@ public final class PartitionModel {
         return index;
     }
 
-    /** Returns the resources that get records. */
+    /** Returns the resources that get records and are not kept. */
     public List<ResourceModel> resources() {
         return resources;
     }
 
+    /** Returns the kept resource that is taken over, and trimmed by snapshots. */
+    public LogModel ledger() {
+        return ledger;
+    }
+
+    /** Returns the kept resource that its holders trim by hand. */
+    public LogModel archive() {
+        return archive;
+    }
+
+    /** Returns the kept resources. */
+    public List<LogModel> logs() {
+        return List.of(ledger, archive);
+    }
+
     /** Returns the highest acknowledged position, or 0. */
     public long positionLast() {
-        return resources.stream().mapToLong(ResourceModel::positionLast).max().orElseThrow();
+        return Math.max(
+                Math.max(ledger.positionLast(), archive.positionLast()),
+                resources.stream().mapToLong(ResourceModel::positionLast).max().orElseThrow());
     }
 
     /** Returns the position before which retention was allowed to remove records. */
@@ -59,5 +80,6 @@ public final class PartitionModel {
     public synchronized void restore(final long positionFirst, final long positionLast) {
         trimmedBefore = positionFirst;
         resources.forEach(resource -> resource.truncate(positionLast));
+        logs().forEach(log -> log.truncate(positionLast));
     }
 }

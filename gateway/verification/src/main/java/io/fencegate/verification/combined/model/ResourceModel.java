@@ -84,6 +84,35 @@ public final class ResourceModel {
         }
     }
 
+    /** Checks that the receipts, and the given records, count the writes since the last deletion. */
+    public synchronized void checkOffsets(final String source, final List<OffsetRecord> records) {
+        // Writes in doubt leave a range for the next offset.
+        long lowest = 0;
+        long highest = 0;
+        int next = 0;
+        for (final Write write : writes) {
+            final boolean isRead =
+                    next < records.size() && write.matches(records.get(next).stored());
+            final boolean isAcknowledged = write.position() > 0;
+            if (write.isDeletion()) {
+                lowest = isAcknowledged || write.isInDoubt() ? 0 : lowest;
+                highest = isAcknowledged ? 0 : highest;
+            } else if (isRead || isAcknowledged) {
+                final long offset = isRead ? records.get(next++).offset() : write.offset();
+                if (offset < lowest || offset > highest || isAcknowledged && offset != write.offset()) {
+                    throw violation(
+                            source,
+                            "has offset " + offset + " for the " + write + ", whose receipt has " + write.offset()
+                                    + ", instead of " + lowest + " to " + highest);
+                }
+                lowest = offset + 1;
+                highest = lowest;
+            } else if (write.isInDoubt()) {
+                highest++;
+            }
+        }
+    }
+
     private int indexOf(final StoredRecord record, final int from) {
         for (int i = from; i < writes.size(); i++) {
             if (writes.get(i).matches(record)) {

@@ -19,4 +19,9 @@ public record StoredRecord(long token, long position, long content) {
         crc.update(payload);
         return (long) payload.length << Integer.SIZE | crc.getValue();
     }
+
+    /** Returns the length of its payload. */
+    public int length() {
+        return (int) (content >>> Integer.SIZE);
+    }
 }

@@ -8,6 +8,7 @@ public final class Write {
     private final long token;
     private final long content;
     private volatile long position = IN_DOUBT;
+    private volatile long offset = -1;
 
     Write(final long token, final long content) {
         this.token = token;
@@ -19,6 +20,11 @@ public final class Write {
         position = acknowledged;
     }
 
+    /** Records the offset in its receipt. */
+    public void onOffset(final long acknowledged) {
+        offset = acknowledged;
+    }
+
     /** From now on, it must not be stored: it was refused, or a restore has dropped it. */
     public void onAbsent() {
         position = ABSENT;
@@ -27,6 +33,10 @@ public final class Write {
     /** Returns the acknowledged position, or a value below 1. */
     long position() {
         return position;
+    }
+
+    long offset() {
+        return offset;
     }
 
     boolean isDeletion() {

@@ -70,6 +70,34 @@ class ResourceModelTest {
         assertRejected("not written", history(1, FIRST, DELETION, LAST));
     }
 
+    @Test
+    void offsetsCountTheWritesSinceTheLastDeletion() {
+        final ResourceModel counted = new ResourceModel("counted");
+        final Write first = counted.add(FIRST.token(), FIRST.content());
+        first.onAcknowledged(FIRST.position());
+        first.onOffset(0);
+        counted.add(IN_DOUBT.token(), IN_DOUBT.content());
+        final Write last = counted.add(LAST.token(), LAST.content());
+        last.onAcknowledged(LAST.position());
+
+        last.onOffset(2);
+        assertDoesNotThrow(() -> counted.checkOffsets("it", List.of(at(1, IN_DOUBT), at(2, LAST))));
+        assertRejected("has offset 1", () -> counted.checkOffsets("it", List.of(at(1, LAST))));
+        last.onOffset(3);
+        assertRejected("instead of 1 to 2", () -> counted.checkOffsets("it", List.of()));
+
+        counted.add(DELETION.token(), DELETION.content()).onAcknowledged(10);
+        last.onOffset(1);
+        final Write again = counted.add(4, 104);
+        again.onAcknowledged(11);
+        again.onOffset(2);
+        assertRejected("instead of 0 to 0", () -> counted.checkOffsets("it", List.of()));
+    }
+
+    private static OffsetRecord at(final long offset, final StoredRecord record) {
+        return new OffsetRecord(offset, record, false, true);
+    }
+
     private Write add(final StoredRecord record) {
         return model.add(record.token(), record.content());
     }
