@@ -71,8 +71,7 @@ class RetentionTest implements RecoveryHandler {
         final JournalConfig config =
                 new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(0, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(config, this)) {
-            final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             final Path checkpoint = temporary.resolve("checkpoint-000000000001");
             final Path aside = temporary.resolve("found");
@@ -98,8 +97,7 @@ class RetentionTest implements RecoveryHandler {
         final JournalConfig config =
                 new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(2 << 20, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(config, this)) {
-            final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             final byte[] before = Files.readAllBytes(temporary.resolve("checkpoint-000000000001"));
             nowNs += TimeUnit.MINUTES.toNanos(1);
@@ -120,8 +118,7 @@ class RetentionTest implements RecoveryHandler {
                 new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(1 << 19, JournalConfig.RETAINED_NS_ALL);
         final JournalDirectory directory = new JournalDirectory(temporary);
         try (Journal journal = Journal.open(config, this)) {
-            final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             work(agent);
             final int messageHeaderOffset = 10;
@@ -169,8 +166,7 @@ class RetentionTest implements RecoveryHandler {
     private List<Integer> segmentsAfterWork(final JournalConfig config) throws Exception {
         sequence = 1;
         try (Journal journal = Journal.open(config, this)) {
-            final CheckpointAgent agent =
-                    new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, errors::add, () -> nowNs);
             fill(journal, SEGMENTS);
             assertEquals(0, agent.doWork(), "too early");
             nowNs += TimeUnit.MINUTES.toNanos(1);

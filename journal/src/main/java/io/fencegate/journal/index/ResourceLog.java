@@ -201,9 +201,7 @@ public final class ResourceLog {
         }
         final int count = run.count();
         run.read(
-                (int) (count - (offsetRunEnd - offset)),
-                (int) (count - Math.max(0, offsetRunEnd - offsetEnd)),
-                record);
+                (int) (count - (offsetRunEnd - offset)), (int) (count - Math.max(0, offsetRunEnd - offsetEnd)), record);
     }
 
     private void loadRun(final long offset) {

@@ -1,7 +1,6 @@
 package io.fencegate.app.demo;
 
 import io.fencegate.app.audit.AuditReport;
-import io.fencegate.app.cli.Formats;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
@@ -13,7 +12,6 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import java.nio.file.Path;
 import java.util.List;
-import io.fencegate.app.cli.Formats;
 
 /**
  * The demo with a gateway: the late write is refused, and acknowledged writes survive a crash of the gateway.

@@ -31,7 +31,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
-import io.fencegate.app.cli.ExitCode;
 
 /**
  * The demo with three gateway members: the leader is killed and its data deleted while a client writes.

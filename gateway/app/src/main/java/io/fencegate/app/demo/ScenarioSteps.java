@@ -9,7 +9,6 @@ import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import io.fencegate.app.config.Settings;
 
 /**
  * The steps that the demo scenarios share: client A is paused until its lease expires, and client B takes over.

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import io.fencegate.app.config.Configuration;
 
 /** Runs the README's ledger, unchanged, as three processes against the distribution with a replicated gateway. */
 class LedgerIT {
@@ -118,7 +117,9 @@ class LedgerIT {
     private void install() throws Exception {
         run(List.of("tar", "xzf", Packages.tarball().toString(), "-C", directory.toString()));
         home = directory.resolve(Packages.name());
-        final String source = Packages.root().resolve("docs/examples/src/main/java/Ledger.java").toString();
+        final String source = Packages.root()
+                .resolve("docs/examples/src/main/java/Ledger.java")
+                .toString();
         final String[] options = {"-proc:none", "-cp", Jvm.CLASS_PATH, "-d", directory.toString(), source};
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
     }
@@ -203,7 +204,8 @@ class LedgerIT {
     }
 
     private int gatewayLeader() {
-        final Configuration configuration = Configuration.of(Settings.all(), List.of(Source.file(directory.resolve("fencegate.properties"))));
+        final Configuration configuration =
+                Configuration.of(Settings.all(), List.of(Source.file(directory.resolve("fencegate.properties"))));
         return Await.value(
                 () -> GatewayLeader.find(configuration, directory).stream()
                         .filter(member -> servers.get(member).isAlive())
@@ -237,7 +239,9 @@ class LedgerIT {
         int transfers = 0;
         for (final List<String> tenure : balancesByToken(journal).values()) {
             assertTrue(
-                    printed.remove(tenure) || printed.remove(tenure.subList(0, tenure.size() - 1)) || tenure.size() == 1,
+                    printed.remove(tenure)
+                            || printed.remove(tenure.subList(0, tenure.size() - 1))
+                            || tenure.size() == 1,
                     () -> "no process has printed " + tenure + ": " + printed);
             transfers += tenure.size();
         }

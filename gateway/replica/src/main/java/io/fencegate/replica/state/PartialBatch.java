@@ -31,7 +31,8 @@ final class PartialBatch {
         if (count == 0 && record.batchCount() <= 1) {
             return record;
         }
-        if (record.batchIndex() != count || count > 0 && record.batchCount() != views.get(0).batchCount()) {
+        if (record.batchIndex() != count
+                || count > 0 && record.batchCount() != views.get(0).batchCount()) {
             throw new IllegalStateException("the log holds a broken batch: position=" + record.position()
                     + " batchIndex=" + record.batchIndex() + " expected=" + count);
         }

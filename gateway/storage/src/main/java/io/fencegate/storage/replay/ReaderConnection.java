@@ -136,7 +136,9 @@ final class ReaderConnection {
             // A waiting client sends nothing, so its connection counts as a keep-alive.
             session().heard(cycleNs);
         }
-        return channel.requests().isClosed() ? SessionEnd.CLIENT_GONE : session().endDue(cycleNs);
+        return channel.requests().isClosed()
+                ? SessionEnd.CLIENT_GONE
+                : session().endDue(cycleNs);
     }
 
     Session session() {

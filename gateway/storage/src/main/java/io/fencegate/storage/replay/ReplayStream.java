@@ -167,8 +167,9 @@ final class ReplayStream extends Waiters.Waiter {
         if (!connection.trySend(context.replayPublisher.record(record))) {
             return false;
         }
-        offsetExpected =
-                offsetExpected == WireLimits.NO_OFFSET || record.isDeletion() ? WireLimits.NO_OFFSET : offsetExpected + 1;
+        offsetExpected = offsetExpected == WireLimits.NO_OFFSET || record.isDeletion()
+                ? WireLimits.NO_OFFSET
+                : offsetExpected + 1;
         history.pass(record);
         context.recordsSentNs = nowNs;
         return true;

@@ -66,9 +66,11 @@ class FetchTest {
                 "FOUND 0..2 at 0 [a]",
                 reader.fetch("orders", 0, fetch -> fetch.lengthMax(0)).text());
         assertEquals(
-                "FOUND 0..2", reader.fetch("orders", 0, fetch -> fetch.countMax(0)).text());
+                "FOUND 0..2",
+                reader.fetch("orders", 0, fetch -> fetch.countMax(0)).text());
         assertEquals(
-                "FOUND 0..2", reader.fetch("orders", 2, fetch -> fetch.waitMs(1)).text());
+                "FOUND 0..2",
+                reader.fetch("orders", 2, fetch -> fetch.waitMs(1)).text());
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import io.fencegate.verification.combined.client.ContentCheck;
 
 /** One partition with its gateway, its clients and the model of its contents. Not thread-safe. */
 final class PartitionRun implements AutoCloseable {

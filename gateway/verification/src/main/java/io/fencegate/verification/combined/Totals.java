@@ -3,7 +3,6 @@ package io.fencegate.verification.combined;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.LogLoad;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.ResultLine;
 
 /** Counts what a run has exercised, so that one that did nothing cannot pass for a test. Thread-safe. */
 final class Totals {

@@ -25,7 +25,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * only whole batches within the limits.
  */
 public final class BatchFuzz {
-    private static final SessionLimits LIMITS = SessionLimits.DEFAULT.withSessionsMax(1).withAnswersPendingMax(2);
+    private static final SessionLimits LIMITS =
+            SessionLimits.DEFAULT.withSessionsMax(1).withAnswersPendingMax(2);
     private static final int PAYLOAD_LENGTH_MAX = 16;
 
     private BatchFuzz() {}

@@ -107,7 +107,9 @@ final class IndexBuilder implements AutoCloseable {
 
     private void buildSome() {
         try {
-            for (int length = 0; length < STEP_LENGTH; length += record.encoded().capacity()) {
+            for (int length = 0;
+                    length < STEP_LENGTH;
+                    length += record.encoded().capacity()) {
                 final boolean isComplete = scan.position() == building.positionLast();
                 if (isComplete || !scan.peek(building.positionLast(), record)) {
                     complete(building, growing, isComplete ? null : scan.damage());

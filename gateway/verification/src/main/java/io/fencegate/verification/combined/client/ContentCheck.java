@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
-import io.fencegate.client.FencegateClient;
 
 /** Compares what a gateway serves, and what a journal stores, with the model. Failures are thrown as a VIOLATION. */
 public final class ContentCheck {

@@ -166,7 +166,8 @@ public final class LogLoad {
     }
 
     /** The call returns the offset of the batch's last record. */
-    private static void send(final LogModel model, final long token, final List<byte[]> batch, final LongSupplier call) {
+    private static void send(
+            final LogModel model, final long token, final List<byte[]> batch, final LongSupplier call) {
         model.addBatch(token, batch);
         try {
             model.onAcknowledged(call.getAsLong());

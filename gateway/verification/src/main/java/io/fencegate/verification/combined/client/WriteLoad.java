@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import io.fencegate.client.connection.FencegateConnection;
 
 /**
  * Two threads that write to a partition through one connection of the thread-safe API, and record that in the model.

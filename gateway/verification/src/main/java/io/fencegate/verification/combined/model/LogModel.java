@@ -119,7 +119,8 @@ public final class LogModel {
     public synchronized void truncate(final long positionLast) {
         offsetCertain = endAt(positionLast);
         dropFrom(offsetAfter(positionLast));
-        trims.replaceAll(trim -> trim.offsetNext < offsetCertain ? trim : new Trim(trim.before, trim.offsetNext, false));
+        trims.replaceAll(
+                trim -> trim.offsetNext < offsetCertain ? trim : new Trim(trim.before, trim.offsetNext, false));
     }
 
     /** Checks a complete read from the first offset, at a journal that ends at a position. */

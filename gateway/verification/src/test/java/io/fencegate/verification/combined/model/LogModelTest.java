@@ -76,7 +76,8 @@ class LogModelTest {
 
     private Executable read(final long first, final long next, final long to) {
         final List<OffsetRecord> records = LongStream.range(first, next)
-                .mapToObj(offset -> new OffsetRecord(offset, new StoredRecord(TOKEN, 0, CONTENT), false, offset % 2 == 1))
+                .mapToObj(
+                        offset -> new OffsetRecord(offset, new StoredRecord(TOKEN, 0, CONTENT), false, offset % 2 == 1))
                 .toList();
         return () -> model.checkRead("it", records, next, to);
     }
