@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
@@ -16,6 +17,7 @@ import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +73,11 @@ class HostProcessTest {
     @Test
     void aClosedConnectionFreesItsClassLoader(final EmbeddedFencegate kit) throws Exception {
         run(Unloading.class, kit.udpUrl());
+    }
+
+    @Test
+    void logsNeedNoOtherJvmFlag(final EmbeddedFencegate kit) throws Exception {
+        run(OneFlag.class, kit.url());
     }
 
     private void run(final Class<?> main, final String url, final String... flags) throws Exception {
@@ -122,6 +130,20 @@ class HostProcessTest {
                     HeldLock held = gate.lock("late").acquire()) {
                 held.write(bytes("a"));
             }
+        }
+    }
+
+    /** Checksums payloads that arrive off the heap: a short fetched record, and a batch from a direct buffer. */
+    static final class OneFlag {
+        private OneFlag() {}
+
+        public static void main(final String[] args) throws Exception {
+            try (FencegateConnection gate = FencegateConnection.connect(args[0]);
+                    HeldLock held = gate.lock("flag").acquire()) {
+                held.write(bytes("a"));
+                assertEquals(1, gate.read("flag", 0, record -> assertEquals("a", record.text())));
+            }
+            assertTrue(new Batch().add(new UnsafeBuffer(ByteBuffer.allocateDirect(8)), 0, 8));
         }
     }
 

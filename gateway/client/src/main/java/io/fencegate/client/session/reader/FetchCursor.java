@@ -238,14 +238,9 @@ public final class FetchCursor {
         final boolean isChunk = flags != RecordFlags.NONE;
         if (!isInOrder(record)) {
             failCheck("order");
-        } else if (!(isChunk && wereChunksOmitted) && !isIntact(record)) {
-            failCheck("checksum");
         } else if (loading != Loading.NO) {
             onRecordWhileLoading(record, flags);
-        } else {
-            if (!isChunk || snapshots != Snapshots.SKIP) {
-                records.add(received.offset, flags, record);
-            }
+        } else if (isChunk && snapshots == Snapshots.SKIP || tryQueue(record, flags)) {
             advance(record);
         }
     }
@@ -265,8 +260,15 @@ public final class FetchCursor {
                 && RecordFlags.isValid(record.flags());
     }
 
-    private boolean isIntact(final FetchResponse record) {
-        return crc.compute(record.buffer(), record.payloadOffset(), record.payloadLength()) == record.payloadCrc();
+    /** Verifies the queue's copy: a checksum of off-heap memory needs a JVM flag that applications do not have. */
+    private boolean tryQueue(final FetchResponse record, final int flags) {
+        final int copy = records.add(received.offset, flags, record);
+        final boolean isOmitted = flags != RecordFlags.NONE && wereChunksOmitted;
+        if (!isOmitted && crc.compute(records.buffer(), copy, record.payloadLength()) != record.payloadCrc()) {
+            failCheck("checksum");
+            return false;
+        }
+        return true;
     }
 
     /** Without one whole snapshot at the first offset, the trimmed records cannot be replaced. */
@@ -274,11 +276,10 @@ public final class FetchCursor {
         final boolean isFirst = (flags & RecordFlags.CHUNK_FIRST) != 0;
         if (flags == RecordFlags.NONE || isFirst != (loading == Loading.FIRST_CHUNK_DUE)) {
             fail(Verdict.TRIMMED);
-            return;
+        } else if (tryQueue(record, flags | RecordQueue.LOAD)) {
+            loading = (flags & RecordFlags.CHUNK_LAST) == 0 ? Loading.IN_PROGRESS : Loading.NO;
+            advance(record);
         }
-        records.add(received.offset, flags | RecordQueue.LOAD, record);
-        loading = (flags & RecordFlags.CHUNK_LAST) == 0 ? Loading.IN_PROGRESS : Loading.NO;
-        advance(record);
     }
 
     private void advance(final FetchResponse record) {

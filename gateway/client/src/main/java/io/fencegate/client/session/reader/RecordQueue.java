@@ -44,8 +44,8 @@ public final class RecordQueue {
 
     RecordQueue() {}
 
-    /** Adds the response's current record. */
-    void add(final long offset, final int flags, final FetchResponse record) {
+    /** Adds the response's current record, and returns where its payload starts in {@link #buffer}. */
+    int add(final long offset, final int flags, final FetchResponse record) {
         final int length = record.payloadLength();
         reserve(entryLength(length));
         buffer.putLong(tail + OFFSET, offset);
@@ -58,8 +58,10 @@ public final class RecordQueue {
         buffer.putInt(tail + FLAGS, flags);
         buffer.putInt(tail + BATCH_INDEX, record.batchIndex());
         buffer.putInt(tail + BATCH_COUNT, record.batchCount());
-        buffer.putBytes(tail + HEAD_LENGTH, record.buffer(), record.payloadOffset(), length);
+        final int payload = tail + HEAD_LENGTH;
+        buffer.putBytes(payload, record.buffer(), record.payloadOffset(), length);
         tail += entryLength(length);
+        return payload;
     }
 
     private void reserve(final int length) {

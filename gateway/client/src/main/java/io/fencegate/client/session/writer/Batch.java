@@ -89,8 +89,11 @@ public final class Batch implements Request {
             return false;
         }
         reserve(packedLength + AppendRecords.HEAD_LENGTH + payloadLength);
-        final int crc = payloadCrc.compute(buffer, offset, payloadLength);
-        packedLength = AppendRecords.put(packed, packedLength, crc, buffer, offset, payloadLength);
+        // Of a copy, because a checksum of off-heap memory needs a JVM flag that applications do not have.
+        final int copy = packedLength + AppendRecords.HEAD_LENGTH;
+        packed.putBytes(copy, buffer, offset, payloadLength);
+        final int crc = payloadCrc.compute(packed, copy, payloadLength);
+        packedLength = AppendRecords.put(packed, packedLength, crc, packed, copy, payloadLength);
         combinedCrc = ~PayloadCrc.fold(~0, combinedCrc) ^ crc;
         return true;
     }
