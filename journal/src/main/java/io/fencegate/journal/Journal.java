@@ -281,6 +281,11 @@ public final class Journal implements AutoCloseable {
         return appender;
     }
 
+    /** {@return the resources whose next write a reader waits for} */
+    public FollowedHandles followed() {
+        return appender.followed();
+    }
+
     /** {@return the reader of the current segment, for the event loop thread only} */
     public RecordReader reader() {
         return reader;

@@ -32,6 +32,7 @@ public final class JournalAppender {
     private final RecordHeadEncoder head = new RecordHeadEncoder().wrap(buffer, JournalLimits.HEADER_LENGTH);
     private final RecordEncoder encoder = new RecordEncoder();
     private final RaisedFence anonymousFence = new RaisedFence();
+    private final FollowedHandles followed = new FollowedHandles();
     private long timestampNs;
     private long position;
     private int crc;
@@ -101,6 +102,7 @@ public final class JournalAppender {
             final int length) {
         RecordEncoder.checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
         final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
+        followed.onWrite(handle, position + 1);
         if (isCopyOnWrite) {
             // Encoding in place makes stores that span two pages.
             nextEncoder().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
@@ -157,6 +159,7 @@ public final class JournalAppender {
             final int offset,
             final int length) {
         checkNextInBatch(batchIndex, batchCount, length);
+        followed.onWrite(handle, position + 1);
         return appendToBatch(
                 nextEncoder()
                         .batch(batchIndex, batchCount, batchFlags)
@@ -269,6 +272,9 @@ public final class JournalAppender {
             throw new IllegalArgumentException(
                     "record is out of order: position=" + record.position() + " expected=" + (position + 1));
         }
+        if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
+            followed.onWrite(record.handle(), record.position());
+        }
         final int length = record.encoded().capacity();
         buffer.putBytes(0, record.encoded(), 0, length);
         head.syncedPosition(segments.syncedPosition()).previousCrc(Integer.toUnsignedLong(crc));
@@ -319,6 +325,10 @@ public final class JournalAppender {
         position++;
         segments.appended(position);
         return position;
+    }
+
+    FollowedHandles followed() {
+        return followed;
     }
 
     /** {@return the position of the last record, from 1} */

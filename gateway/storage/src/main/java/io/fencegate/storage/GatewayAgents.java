@@ -217,7 +217,10 @@ public final class GatewayAgents implements AutoCloseable {
         final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, clock);
         final SpinPhase spin = new SpinPhase(READER_SPIN_NS);
         final IdleStrategy idle = config.threading().admission().get();
+        final FollowerWakeUp wakeUp = new FollowerWakeUp(journal.followed()::position, bounds);
+        scheduler.addWakeUp(wakeUp::check);
         runOnDemand(agent, agent::hasWork, wakingDriver(new WorkCountIdleStrategy(workCount -> {
+            wakeUp.register();
             if (workCount > 0 || !spin.tryWait(agent.sinceRecordsSentNs())) {
                 idle.idle(workCount);
             }

@@ -3,6 +3,7 @@ package io.fencegate.storage;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -53,12 +54,19 @@ final class Scheduler {
             return () -> runner.close(0, null);
         }
         final OnDemandIdleStrategy sleeper = new OnDemandIdleStrategy(hasWork, idle, threading.sleepMaxNs());
-        waker.add(sleeper);
+        waker.add(sleeper::wakeForWork);
         final AgentRunner runner = run(agent, sleeper);
         return () -> {
             sleeper.stopSleeping();
             runner.close(0, null);
         };
+    }
+
+    /** In shared mode, has the event loop run a check that may wake an agent, and returns its work count. */
+    void addWakeUp(final IntSupplier check) {
+        if (threading.mode() == SchedulerMode.SHARED) {
+            waker.add(check);
+        }
     }
 
     /** Starts an agent that polls for its own work, on a timer or at the media driver. */
@@ -102,19 +110,19 @@ final class Scheduler {
 
     /** Wakes the sleeping agents that have work. Runs on the event loop, after a duty cycle's responses. */
     private static final class Waker implements Agent {
-        private volatile OnDemandIdleStrategy[] sleepers = {};
+        private volatile IntSupplier[] checks = {};
 
-        void add(final OnDemandIdleStrategy sleeper) {
-            final OnDemandIdleStrategy[] more = Arrays.copyOf(sleepers, sleepers.length + 1);
-            more[more.length - 1] = sleeper;
-            sleepers = more;
+        void add(final IntSupplier check) {
+            final IntSupplier[] more = Arrays.copyOf(checks, checks.length + 1);
+            more[more.length - 1] = check;
+            checks = more;
         }
 
         @Override
         public int doWork() {
             int woken = 0;
-            for (final OnDemandIdleStrategy sleeper : sleepers) {
-                woken += sleeper.wakeForWork();
+            for (final IntSupplier check : checks) {
+                woken += check.getAsInt();
             }
             return woken;
         }

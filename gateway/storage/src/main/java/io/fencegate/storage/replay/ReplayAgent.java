@@ -86,7 +86,7 @@ public final class ReplayAgent implements Agent {
 
     @Override
     public void onStart() {
-        Background.enter(REST_US, () -> false);
+        Background.enter(REST_US, source::isQuiet);
     }
 
     /** Returns whether a client is connected or waiting, or the event loop has requested a record. Any thread. */

@@ -31,22 +31,28 @@ public final class ReplaySource implements AutoCloseable {
     /** The interval at which removed segments that were opened for a last record are closed, to free their space. */
     private static final long CLOSE_REMOVED_INTERVAL_NS = 10_000_000_000L;
 
+    /** How long after a write the agent still pauses between steps of work. */
+    private static final long QUIET_NS = 1_000_000_000L;
+
     private static final int LOGGED_MAX = 100;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplaySource.class);
 
-    private final Waiters waiters = new Waiters();
     private final Set<String> logged = new HashSet<>();
     private final Journal journal;
     private final Path directory;
     private final ErrorHandler errors;
     private final ReplayBounds bounds;
+    private final Waiters waiters;
     private final JournalIndex index;
     private Partition partition = Partition.WHOLE;
     private boolean isBehind = true;
     private long indexedNs;
     private long housekeepingNs;
     private long removedClosedNs;
+    private long positionSeen;
+    private long writtenNs;
+    private boolean isQuiet;
 
     /** Creates a single gateway's source, which sends records once they are durable at the given level. */
     public ReplaySource(
@@ -77,9 +83,11 @@ public final class ReplaySource implements AutoCloseable {
         this.directory = directory;
         this.errors = errors;
         this.bounds = bounds;
+        waiters = new Waiters(journal.followed());
         index = new JournalIndex(journal, directory, freeFloorBytes, waiters);
         housekeepingNs = nowNs;
         removedClosedNs = nowNs;
+        writtenNs = nowNs;
     }
 
     /** Restricts reads to one partition's names, and returns this. Call it before the replay agent starts. */
@@ -93,6 +101,7 @@ public final class ReplaySource implements AutoCloseable {
      * arrive, and indexes them in batches.
      */
     int doWork(final long nowNs, final boolean hasReaders) {
+        noteWrites(nowNs);
         if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
             housekeepingNs = nowNs;
             index.retry();
@@ -108,6 +117,20 @@ public final class ReplaySource implements AutoCloseable {
             isBehind = index.advance(bounds.isServing() ? bounds.durablePosition() : journal.position());
         }
         return (isBehind ? 1 : 0) + index.buildMissing();
+    }
+
+    private void noteWrites(final long nowNs) {
+        final long position = journal.position();
+        if (position != positionSeen) {
+            positionSeen = position;
+            writtenNs = nowNs;
+        }
+        isQuiet = nowNs - writtenNs >= QUIET_NS;
+    }
+
+    /** Returns whether nothing has been written lately, so that there is no writer to pause for. */
+    boolean isQuiet() {
+        return isQuiet;
     }
 
     private boolean tryRefresh() {

@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.journal.FollowedHandles;
 import io.fencegate.journal.index.IndexListener;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -28,6 +29,13 @@ final class Waiters implements IndexListener {
 
     private final Int2ObjectHashMap<Waiter> firstByKey = new Int2ObjectHashMap<>();
 
+    /** Has the keys that are handles. The negative ones are hashes of names that have no handle yet. */
+    private final FollowedHandles followed;
+
+    Waiters(final FollowedHandles followed) {
+        this.followed = followed;
+    }
+
     /** Makes a waiter wait for a change with a key, instead of any other. */
     void park(final Waiter waiter, final int key) {
         remove(waiter);
@@ -36,6 +44,8 @@ final class Waiters implements IndexListener {
         waiter.next = firstByKey.put(key, waiter);
         if (waiter.next != null) {
             waiter.next.previous = waiter;
+        } else if (key >= 0) {
+            followed.add(key);
         }
     }
 
@@ -53,6 +63,9 @@ final class Waiters implements IndexListener {
             firstByKey.put(waiter.key, waiter.next);
         } else {
             firstByKey.remove(waiter.key);
+            if (waiter.key >= 0) {
+                followed.remove(waiter.key);
+            }
         }
         waiter.previous = null;
         waiter.next = null;
