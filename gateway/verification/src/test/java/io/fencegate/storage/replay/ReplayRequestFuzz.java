@@ -9,10 +9,10 @@ public final class ReplayRequestFuzz {
 
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
-        final ReplayRequest request = new ReplayRequest();
-        final boolean isTaken = request.decode(new UnsafeBuffer(bytes), 0, bytes.length);
-        if (isTaken && !ResourceName.isValid(request.name(), 0, request.nameLength())) {
-            throw new AssertionError("nameLength=" + request.nameLength());
+        final ReplayRequest request =
+                ReplayRequest.decode(new RequestHeader().wrap(new UnsafeBuffer(bytes), 0, bytes.length));
+        if (request != null && !ResourceName.isValid(request.name(), 0, request.name().capacity())) {
+            throw new AssertionError("nameLength=" + request.name().capacity());
         }
     }
 }
