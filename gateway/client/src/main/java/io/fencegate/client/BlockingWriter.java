@@ -158,6 +158,8 @@ final class BlockingWriter {
     void queue(final Batch batch) {
         pipeline(() -> {
             checkSession();
+            // A producer that is slower than the gateway never waits for room, and its leases would expire.
+            timer.idle(1);
             takeReceipts(this::keep);
             while (window.size() > 0) {
                 if (tryOffer(null, 0, 0, batch) >= 0) {

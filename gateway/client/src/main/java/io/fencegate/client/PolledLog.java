@@ -51,12 +51,16 @@ public final class PolledLog implements AutoCloseable {
      * Marks the resource as kept, and blocks until the state reflects every record of the earlier holders.
      *
      * @param opened a writer that was just opened, and that the caller uses for nothing else until {@link #stepDown()}
-     * @throws IllegalArgumentException if it is a writer of another resource
+     * @throws IllegalArgumentException if it is a writer of another resource, or has written since its last open
      */
     public void takeOver(final FencedWriter opened) {
         if (!opened.resource().equals(resource)) {
             throw new IllegalArgumentException(
                     "The writer is for another resource: resource=" + resource + " writer=" + opened.resource());
+        }
+        if (opened.nextOffset() != opened.tail().offsetNext()) {
+            throw new IllegalArgumentException(
+                    "The writer has written since it was opened: resource=" + resource + ". Call reopen() first.");
         }
         final Writer next = new Writer(opened);
         replica.takeOver(next);

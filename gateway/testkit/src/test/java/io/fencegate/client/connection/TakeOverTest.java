@@ -21,6 +21,7 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.StateFailedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.lease.Lease;
+import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -31,13 +32,16 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -254,6 +258,37 @@ class TakeOverTest {
             log.catchUp();
             assertEquals(List.of("a", "b", "c", "d"), second.texts);
             assertEquals(second.texts, first.texts);
+        }
+    }
+
+    @Test
+    void thePollingClientServesItsLeasesWhileASlowStateSaves(final EmbeddedFencegate kit) {
+        final Duration minute = Duration.ofMinutes(1);
+        final List<PendingLease> acquires = new ArrayList<>();
+        final String chunk = "x".repeat(33_000);
+        // It saves until the sequencer's response is received, and too slowly to fill the writer's window.
+        final LogState slow = LogState.ofText(
+                text -> {},
+                () -> Stream.generate(() -> chunk).limit(1_000).takeWhile(text -> {
+                    LockSupport.parkNanos(10_000_000);
+                    return !acquires.get(0).isDone();
+                }),
+                () -> {});
+        try (FencegateClient client = FencegateClient.connect(kit.clientConfig());
+                PolledLog log = client.log("slow", slow);
+                FencedWriter writer =
+                        client.open(client.acquire("slow", minute, minute).grant())) {
+            log.takeOver(writer);
+            log.append(List.of(bytes("a")));
+            acquires.add(client.offerAcquire("slow/other", minute, minute));
+            log.snapshot();
+            assertTrue(log.nextOffset() < 1_000, "the response was not received during the snapshot");
+
+            log.stepDown();
+            assertThrows(IllegalArgumentException.class, () -> log.takeOver(writer));
+            writer.reopen();
+            log.takeOver(writer);
+            assertTrue(log.isHolder());
         }
     }
 
