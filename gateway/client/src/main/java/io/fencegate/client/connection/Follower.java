@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.connection.engine.SharedFeed;
 import io.fencegate.client.connection.engine.SharedReads;
 import io.fencegate.client.fetch.CursorRequest;
@@ -23,6 +24,8 @@ public final class Follower implements AutoCloseable {
     private final String name;
     private final Consumer<? super LogRecord> handler;
     private final SharedFeed feed;
+    private final Runnable reportFailure = this::reportFailure;
+    private Throwable failure;
     private volatile long nextOffset;
     private volatile boolean isClosed;
 
@@ -48,12 +51,18 @@ public final class Follower implements AutoCloseable {
                 handler.accept(LogRecords.copyOf(records, records.timestampNs()));
                 nextOffset = records.offset() + 1;
             }
-        } catch (final Throwable failure) {
-            feed.close();
-            if (!isClosed) {
-                reads.reportEnd("The follower of " + name, failure);
-                completion.completeExceptionally(failure);
-            }
+        } catch (final Throwable thrown) {
+            // Records have been dropped, so not even a full heap may let the feed go on.
+            failure = thrown;
+            Heap.retry(reportFailure);
+        }
+    }
+
+    private void reportFailure() {
+        feed.close();
+        if (!isClosed) {
+            reads.reportEnd("The follower of " + name, failure);
+            completion.completeExceptionally(failure);
         }
     }
 

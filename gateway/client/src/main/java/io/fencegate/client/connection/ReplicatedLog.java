@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.connection.engine.SharedFeed;
 import io.fencegate.client.connection.engine.SharedReads;
 import io.fencegate.client.error.NotReachableException;
@@ -46,6 +47,7 @@ public final class ReplicatedLog implements AutoCloseable {
 
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
     private final Set<CompletableFuture<?>> acquires = ConcurrentHashMap.newKeySet();
+    private final Runnable applyArrived = this::applyArrived;
     private final FencedMutex mutex;
     private final SharedReads reads;
     private final LogReplica replica;
@@ -63,7 +65,7 @@ public final class ReplicatedLog implements AutoCloseable {
     private RecordFeed start(final CursorRequest request, final boolean isFollowing) {
         final SharedFeed feed = reads.start(request);
         if (isFollowing) {
-            feed.consumeWith(this::applyArrived);
+            feed.consumeWith(() -> Heap.retry(applyArrived));
         }
         return feed;
     }
@@ -75,6 +77,10 @@ public final class ReplicatedLog implements AutoCloseable {
             } catch (final RuntimeException failure) {
                 replica.stop(failure);
             } catch (final Error failure) {
+                if (Heap.isExhaustion(failure) && replica.nextOffset() >= 0) {
+                    // The state is whole, so the retry continues from it.
+                    throw failure;
+                }
                 replica.stop(new IllegalStateException("The log has failed: resource=" + name(), failure));
             }
         });
@@ -117,11 +123,13 @@ public final class ReplicatedLog implements AutoCloseable {
         }
         try {
             final HeldLog next = new HeldLog(this, replica, lock.get());
+            // A full heap ends tenures, and must not keep the log from following again.
+            final Runnable close = next::close;
+            lock.get().tenure().onEnded(() -> Heap.retry(close));
             updateInterruptibly(() -> {
                 replica.takeOver(next.writer());
                 held = next;
             });
-            lock.get().tenure().onEnded(next::close);
             return Optional.of(next);
         } catch (final InterruptedException | RuntimeException | Error failure) {
             lock.get().close();
@@ -207,7 +215,10 @@ public final class ReplicatedLog implements AutoCloseable {
         return completion.copy();
     }
 
-    /** Stops following, releases the lock if it is held, and fails waiting take-overs. The state stays as it is. */
+    /**
+     * Stops following, releases the lock if it is held, and fails waiting take-overs. The state stays as it is, which
+     * is incomplete if a snapshot was being loaded.
+     */
     @Override
     public void close() {
         replica.cancel();

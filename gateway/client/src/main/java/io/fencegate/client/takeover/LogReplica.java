@@ -66,30 +66,39 @@ public final class LogReplica {
     }
 
     private void stopFollowing() {
-        CloseHelper.close(following);
+        final RecordFeed stopped = following;
         following = null;
+        CloseHelper.close(stopped);
     }
 
-    /** Applies what a standby has received, and returns the work count. It blocks only while it loads a snapshot. */
+    private void restartFollowing() {
+        stopFollowing();
+        follow();
+    }
+
+    /**
+     * Applies what a standby has received, and returns the work count. It blocks only while it loads a snapshot. After
+     * an error such as a full heap, the next call follows again from what was applied.
+     */
     public int poll() {
         checkUsable();
-        RecordQueue records = null;
+        follow();
         try {
-            records = following == null ? null : following.poll();
-            if (records != null) {
-                applyAll(records, following);
+            final RecordQueue records = following == null ? null : following.poll();
+            if (records == null) {
+                return 0;
             }
-            return records == null ? 0 : 1;
+            applyAll(records, following);
         } catch (final NotReachableException duringLoad) {
-            return 1;
+            restartFollowing();
         } catch (final FencegateException fatal) {
             throw stop(fatal);
-        } finally {
-            if (records != null && position.offset() < 0) {
-                stopFollowing();
-                follow();
-            }
+        } catch (final RuntimeException | Error thrown) {
+            // The feed may have passed records that were not applied.
+            stopFollowing();
+            throw thrown;
         }
+        return 1;
     }
 
     /** Applies every record that was acknowledged before the call, and returns the resource's first offset. */
@@ -108,8 +117,8 @@ public final class LogReplica {
         } finally {
             if (position != before) {
                 stopFollowing();
-                follow();
             }
+            follow();
         }
     }
 
@@ -204,7 +213,7 @@ public final class LogReplica {
                 || position.positionLast() != tail.lastPosition()) {
             // If a successor has written meanwhile, this reports the lost lock.
             next.trim(0);
-            throw new HistoryChangedException(resource, tail.offsetNext());
+            throw stop(new HistoryChangedException(resource, tail.offsetNext()));
         }
     }
 
@@ -222,19 +231,21 @@ public final class LogReplica {
     public void stepDown(final LogWriter ended) {
         if (writer == ended) {
             writer = null;
-            follow();
         }
+        follow();
     }
 
     /** Appends an atomic batch, applies it, and returns the offset of its first record. */
-    public long append(final LogWriter holder, final List<byte[]> payloads) {
+    public long append(final LogWriter holder, final List<byte[]> records) {
         checkHeld(holder);
+        final List<byte[]> payloads = List.copyOf(records);
+        if (payloads.isEmpty()) {
+            throw new IllegalArgumentException("A batch needs at least one record: resource=" + resource);
+        }
         final long offset = position.offset();
         final LogWriter.Written last;
         try {
             last = holder.append(offset, payloads);
-        } catch (final IllegalArgumentException | NullPointerException invalid) {
-            throw invalid;
         } catch (final RuntimeException | Error thrown) {
             if (!isHarmless(thrown)) {
                 stepDown(holder);
@@ -258,7 +269,9 @@ public final class LogReplica {
             }
             position = end;
         } finally {
-            if (position != end) {
+            if (position != end || writer != holder) {
+                // If the state has ended the tenure, that began to follow from the incomplete position.
+                stopFollowing();
                 stepDown(holder);
             }
         }
@@ -346,6 +359,7 @@ public final class LogReplica {
     /** Throws unless the state is whole, and may be read. */
     public void checkReadable() {
         checkUsable();
+        follow();
         if (position.offset() < 0) {
             throw NotReachableException.ofGateway("unreachable=gateway during=snapshot resource=" + resource, null);
         }

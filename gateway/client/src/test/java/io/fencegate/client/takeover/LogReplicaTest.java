@@ -31,6 +31,8 @@ class LogReplicaTest {
     private final Node holder = new Node();
     private final Node standby = new Node();
     private boolean isGatewayDown;
+    private Error atStart;
+    private Error afterPoll;
 
     @Test
     void aWriteInDoubtEndsTheTenureAndIsAppliedOnceIfItWasStored() {
@@ -129,6 +131,7 @@ class LogReplicaTest {
         resource.append("other");
         assertThrows(HistoryChangedException.class, () -> holder.replica.takeOver(writer));
         assertFalse(holder.replica.isHeldBy(writer));
+        assertThrows(HistoryChangedException.class, holder.replica::checkReadable);
     }
 
     @Test
@@ -139,6 +142,52 @@ class LogReplicaTest {
         assertInstanceOf(IllegalStateException.class, failure.getCause());
         assertEquals(1, resource.records.size());
         assertTrue(holder.replica.failure() == failure);
+    }
+
+    @Test
+    void recordsThatAFullHeapDropsAreFetchedAgain() {
+        resource.append("a");
+        afterPoll = new OutOfMemoryError("planted");
+        assertThrows(OutOfMemoryError.class, standby.replica::poll);
+        afterPoll = null;
+        resource.append("b");
+        standby.replica.poll();
+        assertEquals(List.of("a", "b"), standby.entries);
+    }
+
+    @Test
+    void aHolderThatCouldNotStartToFollowDoesSoLater() {
+        final Writer writer = holder.takeOver();
+        atStart = new OutOfMemoryError("planted");
+        assertThrows(OutOfMemoryError.class, () -> holder.replica.stepDown(writer));
+        atStart = null;
+        resource.append("a");
+        holder.replica.poll();
+        assertEquals(List.of("a"), holder.entries);
+    }
+
+    @Test
+    void anyExceptionDuringAWriteEndsTheTenure() {
+        final Writer writer = holder.takeOver();
+        assertThrows(IllegalArgumentException.class, () -> holder.append(writer));
+        assertTrue(holder.replica.isHeldBy(writer));
+
+        // A polling client runs the application's listeners while it waits for the response.
+        writer.afterAppend = new NullPointerException("planted");
+        assertThrows(NullPointerException.class, () -> holder.append(writer, "a"));
+        assertFalse(holder.replica.isHeldBy(writer));
+        holder.replica.poll();
+        assertEquals(List.of("a"), holder.entries);
+    }
+
+    @Test
+    void aTenureThatEndsInsideApplyFollowsFromTheEndOfTheBatch() {
+        final Writer writer = holder.takeOver();
+        holder.onApply = entry -> holder.replica.stepDown(writer);
+        holder.append(writer, "a", "b");
+        resource.append("c");
+        holder.replica.poll();
+        assertEquals(List.of("a", "b", "c"), holder.entries);
     }
 
     /** A process with a list as its state. */
@@ -175,12 +224,19 @@ class LogReplicaTest {
 
         Feed(final CursorRequest request) {
             this.request = request;
+            if (atStart != null) {
+                throw atStart;
+            }
         }
 
         @Override
         public RecordQueue poll() {
             resource.serve(request.cursor());
-            return request.takeReady();
+            final RecordQueue records = request.takeReady();
+            if (afterPoll != null) {
+                throw afterPoll;
+            }
+            return records;
         }
 
         @Override

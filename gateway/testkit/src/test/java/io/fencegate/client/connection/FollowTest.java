@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -115,6 +116,30 @@ class FollowTest {
         assertSame(planted, failureOf(failing.completion()));
         assertTrue(threads.size() < 500, "threads: " + threads.size());
         assertTrue(threads.stream().noneMatch(thread -> thread.getName().equals("fencegate-connection")));
+    }
+
+    @Test
+    void aFollowerReportsItsEndEvenIfTheHeapIsFullThen(final FencegateConnection gate) throws Exception {
+        final AtomicBoolean isFull = new AtomicBoolean(true);
+        final RuntimeException planted = new RuntimeException() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public String getMessage() {
+                if (isFull.getAndSet(false)) {
+                    throw new OutOfMemoryError("planted");
+                }
+                return "planted";
+            }
+        };
+        final Follower follower = gate.follow("heap", 0, record -> {
+            throw planted;
+        });
+        try (HeldLock held = gate.lock("heap").acquire()) {
+            held.write(bytes("a"));
+        }
+        Await.until(() -> !isFull.get() && follower.completion().isDone());
+        assertSame(planted, failureOf(follower.completion()));
     }
 
     @Test

@@ -19,9 +19,27 @@ public final class Heap {
     }
 
     /** The JDK wraps the error if it occurs while a lambda is linked or a class is initialized. */
-    static boolean isExhaustion(final Throwable failure) {
+    public static boolean isExhaustion(final Throwable failure) {
         return failure != null
                 && (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError);
+    }
+
+    /** Runs an action, and repeats it once there is room if a full heap has interrupted it. */
+    public static void retry(final Runnable action) {
+        boolean hasRoom = true;
+        while (true) {
+            try {
+                if (hasRoom) {
+                    action.run();
+                    return;
+                }
+            } catch (final Error error) {
+                if (!isExhaustion(error)) {
+                    throw error;
+                }
+            }
+            hasRoom = pause();
+        }
     }
 
     /**
