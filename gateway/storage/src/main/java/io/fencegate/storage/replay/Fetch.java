@@ -95,6 +95,7 @@ final class Fetch extends PendingRead {
             return park(publisher.key());
         }
         responseLength = publisher.response(correlationId, lengthMax, omitsChunks);
+        lengthRead = publisher.lengthRead();
         if (publisher.hasRecords()) {
             context.recordsSentNs = nowNs;
         }

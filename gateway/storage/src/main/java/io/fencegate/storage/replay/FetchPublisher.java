@@ -41,6 +41,7 @@ final class FetchPublisher implements LogBounds {
     private final UnsafeBuffer message;
     private int count;
     private int end;
+    private int lengthRead;
 
     FetchPublisher(final ReplaySource source, final UnsafeBuffer message) {
         this.source = source;
@@ -85,6 +86,11 @@ final class FetchPublisher implements LogBounds {
         return count > 0;
     }
 
+    /** Returns the payload bytes of the last response's records, including those that it left out. */
+    int lengthRead() {
+        return lengthRead;
+    }
+
     /** Encodes a response without bounds, and returns its length. */
     int refusal(final long correlationId, final Verdict verdict) {
         count = 0;
@@ -99,7 +105,7 @@ final class FetchPublisher implements LogBounds {
 
     private void putRecords(final int limit, final boolean omitsChunks) {
         final long offsetEnd = rules.offset() + Math.min(rules.count(), limit / FetchedRecords.HEAD_LENGTH + 1);
-        int lengthRead = 0;
+        lengthRead = 0;
         for (long offset = rules.offset(); offset < offsetEnd && lengthRead < READ_LENGTH_MAX; offset++) {
             log.read(offset, offsetEnd, record);
             final boolean isOmitted = omitsChunks && (record.flags() & RecordFlags.CHUNK) != 0;

@@ -30,6 +30,9 @@ final class FetchSession implements ReaderProtocol {
 
     private static final int RESPONSES_PER_CYCLE = 64;
 
+    /** Once its responses have read this many bytes in a duty cycle, the other connections are served. */
+    private static final int READ_LENGTH_PER_CYCLE = 256 << 10;
+
     /** The least time between two searches for expired fetches. */
     private static final long EXPIRY_INTERVAL_NS = 10_000_000L;
 
@@ -93,9 +96,13 @@ final class FetchSession implements ReaderProtocol {
         }
         retries = 0;
         int work = 0;
-        for (int left = Math.min(ready.size(), RESPONSES_PER_CYCLE); left > 0 && connection.hasRoom(); left--) {
+        long lengthRead = 0;
+        int left = Math.min(ready.size(), RESPONSES_PER_CYCLE);
+        for (; left > 0 && lengthRead < READ_LENGTH_PER_CYCLE && connection.hasRoom(); left--) {
             final PendingRead read = ready.remove();
+            read.lengthRead = 0;
             final Outcome outcome = tryRespond(read, nowNs);
+            lengthRead += read.lengthRead;
             if (outcome == Outcome.PARKED) {
                 work++;
             } else if (outcome == Outcome.ENCODED && connection.trySend(read.responseLength)) {

@@ -39,6 +39,8 @@ final class ListRequest extends PendingRead {
     @Override
     Outcome respond(final long nowNs) {
         responseLength = publisher.page(correlationId, prefix, allowed, after, countMax);
+        // A page reads a record for each entry, and may take as long as all other readers should wait.
+        lengthRead = Integer.MAX_VALUE;
         return Outcome.ENCODED;
     }
 

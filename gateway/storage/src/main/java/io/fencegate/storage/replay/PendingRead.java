@@ -23,6 +23,9 @@ abstract class PendingRead extends Waiters.Waiter {
     /** Of the encoded response, without its header. */
     int responseLength;
 
+    /** The bytes of payload that were read for the response, which measures its cost. */
+    int lengthRead;
+
     PendingRead(final ReadPoint readPoint) {
         this.readPoint = readPoint;
     }

@@ -65,6 +65,11 @@ final class FetchClient implements AutoCloseable {
     }
 
     String list(final String prefix, final String after, final int countMax) {
+        sendList(prefix, after, countMax);
+        return next().text();
+    }
+
+    void sendList(final String prefix, final String after, final int countMax) {
         wire.send(WireLimits.HEADER_LENGTH
                 + new ListResourcesEncoder()
                         .wrapAndApplyHeader(wire.message(), 0, new MessageHeaderEncoder())
@@ -73,7 +78,12 @@ final class FetchClient implements AutoCloseable {
                         .prefix(prefix)
                         .after(after)
                         .encodedLength());
-        return next().text();
+    }
+
+    /** Returns the number of responses that have arrived, and have not been taken. */
+    int received() {
+        wire.answers.poll(assembler, Integer.MAX_VALUE);
+        return responses.size();
     }
 
     Response next() {

@@ -243,6 +243,35 @@ class LineByHandTest {
     }
 
     @Test
+    void aConnectionGetsOnePageOfAListInADutyCycle() {
+        leaveARecord("orders", "old");
+        serve(Durability.PROCESS);
+        final ReplaySource source =
+                new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime());
+        replayAgent = new ReplayAgent(source, replays, inquiry, older, counters, SystemNanoClock.INSTANCE);
+        try (FetchClient reader = new FetchClient(fixture.replaying(false))) {
+            Await.until("a connection", () -> {
+                turn();
+                return reader.wire.requests.isConnected();
+            });
+            for (int i = 0; i < 8; i++) {
+                reader.sendList("", "", 10);
+            }
+
+            Await.until("all pages", () -> {
+                final int before = reader.received();
+                turn();
+                assertTrue(reader.received() <= before + 1, "other readers wait for each page");
+                return reader.received() == 8;
+            });
+            assertEquals("FOUND [orders 0..1 3B]", reader.next().text());
+        } finally {
+            replayAgent.onClose();
+            replayAgent = null;
+        }
+    }
+
+    @Test
     void ofLongRecordsASessionGetsOneATurn() {
         serve(Durability.PROCESS);
         hello(alice);
