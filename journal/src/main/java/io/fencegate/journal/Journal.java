@@ -385,6 +385,11 @@ public final class Journal implements AutoCloseable {
         return segments.isFull();
     }
 
+    /** {@return whether a trim fits; trims leave half of the space reserved for fences. The appender's thread only} */
+    public boolean hasRoomForTrim() {
+        return appender().hasRoom(0) || segments.hasHalfOfFenceReserve();
+    }
+
     /** {@return the time that recovery took to read and verify the journal, in nanoseconds} */
     public long recoveryNs() {
         return recoveryNs;

@@ -193,7 +193,7 @@ public final class JournalAppender {
 
     /**
      * Appends a trim. It may use the space reserved for fences, because it is how a holder frees a full disk. Check
-     * {@link #hasRoomForFence} first.
+     * {@link Journal#hasRoomForTrim} first.
      *
      * @param handle of the resource
      * @param token of its fence

@@ -29,6 +29,28 @@ class JournalTest {
     private final JournalRig rig = new JournalRig();
 
     @Test
+    void trimsOnAFullDiskLeaveRoomForFences(@TempDir final Path path) {
+        final JournalRig holder = new JournalRig();
+        try (Journal journal = JournalRig.open(path)) {
+            holder.raise(journal, 0, "orders", 1);
+            // Without housekeeping no further segment is prepared, as on a full disk.
+            while (journal.appender().hasRoom(0)) {
+                journal.appender().appendTrimmed(0, 1, 0);
+            }
+            assertTrue(journal.hasRoomForTrim(), "a trim is how a holder frees the disk");
+
+            while (journal.hasRoomForTrim()) {
+                journal.appender().appendTrimmed(0, 1, 0);
+            }
+
+            for (int token = 2; token < 10; token++) {
+                assertTrue(journal.appender().hasRoomForFence());
+                holder.raise(journal, 0, "orders", token);
+            }
+        }
+    }
+
+    @Test
     void remembersOverGenerationsWhatWasAppended() {
         try (Journal journal = rig.openTold(directory)) {
             assertEquals(1, journal.generation());

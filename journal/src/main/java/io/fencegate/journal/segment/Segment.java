@@ -115,6 +115,11 @@ public final class Segment {
         return fitsWrite(batchLength) || end.getPlain() == begin && batchLength + OVERHEAD_LENGTH <= batchEnd - begin;
     }
 
+    /** Returns the least space that is reserved for fences, in bytes. */
+    int fenceReserveLength() {
+        return length / FENCE_RESERVE_DIVISOR;
+    }
+
     /** Returns whether a record fits, using the reserve for fences if necessary. */
     boolean fitsFence(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= length - end.getPlain();

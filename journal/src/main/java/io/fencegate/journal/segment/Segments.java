@@ -199,6 +199,11 @@ public final class Segments implements AutoCloseable {
         return segment.fitsWrite(recordLength) || segment.next() != null;
     }
 
+    /** Returns whether at least half of the space that is reserved for fences is left. */
+    public boolean hasHalfOfFenceReserve() {
+        return hasRoomForFence((arePagesRefused ? FENCE_PAGES_LENGTH : current.fenceReserveLength()) / 2);
+    }
+
     /** Returns whether a fence record of this length can be appended now. */
     public boolean hasRoomForFence(final int recordLength) {
         if (isExhausted) {

@@ -43,6 +43,11 @@ public interface Recorder {
     /** Returns whether the journal and the fence log have room for a raised fence. */
     boolean hasRoomForFence();
 
+    /** Returns whether a trim fits. A recorder that reserves space for fences must not let trims use all of it. */
+    default boolean hasRoomForTrim() {
+        return hasRoomForFence();
+    }
+
     /**
      * Returns how many records of any kind and length are certain to fit. Further requests stay unread, because they
      * would be refused although space is being prepared. If no more space is coming, there is no limit, and they are

@@ -47,6 +47,6 @@ final class TrimFlow {
         if (trim.offsetBefore() > fences.offsetNext(trim.handle())) {
             return Verdict.OFFSET_MISMATCH;
         }
-        return recorder.hasRoomForFence() ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;
+        return recorder.hasRoomForTrim() ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;
     }
 }

@@ -60,6 +60,11 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
+    public boolean hasRoomForTrim() {
+        return journal.hasRoomForTrim();
+    }
+
+    @Override
     public int recordsMax() {
         return appender.recordsMax();
     }
