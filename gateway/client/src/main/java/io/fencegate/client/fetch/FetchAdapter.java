@@ -15,7 +15,6 @@ import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 
 /** Decodes the responses on a fetch connection. It reports what it cannot read, and never throws. */
 final class FetchAdapter implements FragmentHandler {
@@ -33,7 +32,6 @@ final class FetchAdapter implements FragmentHandler {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FetchedMessage fetched = new FetchedMessage();
-    private final ExpandableArrayBuffer heapCopy = new ExpandableArrayBuffer();
     private final ResourcesDecoder resources = new ResourcesDecoder();
     private final ResourceEntries entries = new ResourceEntries();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
@@ -78,9 +76,7 @@ final class FetchAdapter implements FragmentHandler {
     }
 
     private boolean onFetched(final DirectBuffer buffer, final int body, final int bodyLength) {
-        // Checksums of off-heap bytes need a JVM flag that applications do not have.
-        heapCopy.putBytes(0, buffer, body, bodyLength);
-        if (!fetched.wrap(heapCopy, 0, bodyLength, header.blockLength())) {
+        if (!fetched.wrap(buffer, body, bodyLength, header.blockLength())) {
             return false;
         }
         listener.onFetched(fetched);
