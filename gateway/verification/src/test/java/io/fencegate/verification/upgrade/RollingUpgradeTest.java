@@ -2,6 +2,7 @@ package io.fencegate.verification.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,13 +46,15 @@ class RollingUpgradeTest {
     private static final int NODES = 3;
     private static final int GATEWAY_PORTS = 6;
     private static final long TIMEOUT_MS = 120_000;
+    private static final int LONG_RECORDS = 100;
 
     @TempDir
-    private Path release;
+    private Path buildDirectory;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path dataAndLogs;
 
+    private Path release;
     private LocalDeployment stage;
     private String members;
     private String gatewayMembers;
@@ -70,7 +73,7 @@ class RollingUpgradeTest {
 
     @Test
     void fromTheFirstReleaseNoLeaseOrWriteIsLostAndADowngradedNodeStops() throws Exception {
-        Programs.run("released/build", release.toString(), "a5046f1b");
+        build("a5046f1b");
         members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
@@ -114,7 +117,7 @@ class RollingUpgradeTest {
 
     @Test
     void fromBa6cda11BothClustersKeepEveryLeaseAndWrite() throws Exception {
-        Programs.run("released/build", release.toString(), "ba6cda11");
+        build("ba6cda11");
         members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
@@ -124,6 +127,11 @@ class RollingUpgradeTest {
                 IntStream.range(0, NODES).mapToObj(node -> member(true, node)).toArray(ChildProcess[]::new);
         final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
         final String aeron = stage.awaitServer(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        final String[] connection = {"--gateway=" + channel, "--aeron-dir=" + aeron};
+        final String early = "--ticket="
+                + Programs.fencegate("", "acquire", "early", "--ttl=1h", "--sequencer=" + endpoints)
+                        .strip();
+        final String filled = call(connection, ("x".repeat(32_000) + "\n").repeat(LONG_RECORDS), "write", "early", early);
         load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, channel, "true"));
         progress("go");
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
@@ -132,13 +140,117 @@ class RollingUpgradeTest {
         Programs.fencegate("old", write);
 
         upgradeLeaderLast("sequencer", nodes, node -> node(false, node));
-        upgradeLeaderLast("gateway", gateways, node -> member(false, node));
+        final int first = (leader() + 1) % NODES;
+        assertJournalsAgreeUpTo(1, positionOf(filled));
+        retainOnRelease(first, positionOf(filled));
+        leadAmongOldMembers(gateways, first);
+        final String refusal = Programs.fencegate(1, "", "list", connection[0], connection[1]);
+        assertTrue(refusal.contains("UNSUPPORTED"), refusal);
+        final String unnumbered = call(connection, "mixed", "write", "early", early);
+        assertFalse(unnumbered.contains("offset="), unnumbered);
+        for (int i = 1; i < NODES; i++) {
+            final int node = (first + i) % NODES;
+            gateways[node].close();
+            progress("go");
+            gateways[node] = ready(member(false, node)).process();
+            progress("go");
+        }
 
         stopLoadAndReadItsWrites(channel, aeron);
         Programs.fencegate("", "renew", ticket, "--sequencer=" + endpoints);
         final String receipt = Programs.fencegate("new", write).strip();
         assertTrue(receipt.contains(" sequence=2 "), receipt);
-        assertJournalsAgreeUpTo(Long.parseLong(receipt.replaceFirst(".* position=", "")));
+        assertJournalsAgreeUpTo(positionOf(filled), assertOffsetsSurviveALeaderChange(gateways, connection, early));
+    }
+
+    /** The system property {@code release.COMMIT} may name a checkout of the commit that is built already. */
+    private void build(final String commit) throws Exception {
+        release = Path.of(System.getProperty("release." + commit, buildDirectory.toString()));
+        if (release.equals(buildDirectory)) {
+            Programs.run("released/build", release.toString(), commit);
+        }
+    }
+
+    /** Only this member loses the early records, so it counts other offsets than its peers. */
+    private void retainOnRelease(final int node, final long position) throws Exception {
+        final String member = GatewayDirectory.member(stage.directory(), node).toString();
+        runRelease("journal", "checkpoint", member);
+        runRelease("journal", "retain", member, "--before=" + position);
+    }
+
+    private void runRelease(final String... args) throws Exception {
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@" + release.resolve("tuning/jvm/required.args"),
+                "-cp",
+                release + "/gateway/app/target/lib/*",
+                Fencegate.class.getName()));
+        command.addAll(List.of(args));
+        Programs.run(command.toArray(String[]::new));
+    }
+
+    /** Upgrades a follower, and leaves it as the only candidate: the other follower's log is shorter. */
+    private void leadAmongOldMembers(final ChildProcess[] gateways, final int upgraded) {
+        final int behind = (upgraded + 1) % NODES;
+        final int oldLeader = (upgraded + 2) % NODES;
+        gateways[upgraded].close();
+        progress("go");
+        gateways[upgraded] = ready(member(false, upgraded)).process();
+        gateways[behind].close();
+        progress("go");
+        gateways[oldLeader].close();
+        gateways[behind] = ready(member(true, behind)).process();
+        progress("go");
+        gateways[oldLeader] = ready(member(true, oldLeader)).process();
+        progress("go");
+        assertEquals(upgraded, leader());
+    }
+
+    /** Returns the position of its last write. */
+    private long assertOffsetsSurviveALeaderChange(
+            final ChildProcess[] gateways, final String[] connection, final String ticket) {
+        final String listed = call(connection, "", "list", "early", "--json");
+        final long first = number(listed, "\"firstOffset\":");
+        final long next = number(listed, "\"nextOffset\":");
+        assertTrue(first > 0, "the leader has lost the early records: " + listed);
+        assertTrue(next > first, listed);
+        final String batch = call(connection, "a\nb\n", "write", "early", ticket, "--atomic", "--if-next=" + next);
+        assertEquals(next + 1, number(batch, " offset="), batch);
+        final String orders = call(connection, "", "read", "orders", "--from-offset=0", "--json");
+        assertEquals(call(connection, "", "read", "orders", "--all").lines().count() - 1, number(orders, "\"offset\":"));
+
+        final int leader = leader();
+        gateways[leader].close();
+        gateways[leader] = ready(member(false, leader)).process();
+
+        assertNotEquals(leader, leader());
+        assertEquals(orders, call(connection, "", "read", "orders", "--from-offset=0", "--json"));
+        assertEquals("mixed\na\nb\n", call(connection, "", "read", "early", "--from-offset=" + (next - 1)));
+        final String receipt = call(connection, "c", "write", "early", ticket, "--if-next=" + (next + 2));
+        assertEquals(next + 2, number(receipt, " offset="), receipt);
+        return positionOf(receipt);
+    }
+
+    private static String call(final String[] connection, final String input, final String... args) {
+        return Programs.fencegate(
+                input, Stream.concat(Stream.of(args), Stream.of(connection)).toArray(String[]::new));
+    }
+
+    private static long positionOf(final String receipts) {
+        return number(receipts, " position=");
+    }
+
+    /** Returns the number after the label's last occurrence. */
+    private static long number(final String output, final String label) {
+        return Long.parseLong(output.replaceFirst("(?s).*" + label + "(\\d+).*", "$1"));
+    }
+
+    private int leader() {
+        final List<String> stats = stat("gateway");
+        return IntStream.range(0, NODES)
+                .filter(node -> stats.get(node).contains("\"nodeRole\":\"LEADER\""))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void upgradeLeaderLast(
@@ -166,7 +278,7 @@ class RollingUpgradeTest {
                 Programs.fencegate("", "read", "orders", "--all", "--gateway=" + channel, "--aeron-dir=" + aeron));
     }
 
-    private void assertJournalsAgreeUpTo(final long position) {
+    private void assertJournalsAgreeUpTo(final long from, final long position) {
         Await.until(
                 "every member has position " + position,
                 () -> stat("gateway").stream()
@@ -178,7 +290,7 @@ class RollingUpgradeTest {
             assertTrue(Files.notExists(member.resolve("journal.damaged")), member + " set its journal aside");
             assertTrue(Files.notExists(member.resolve("raft-aside")), member + " set its log aside");
             Programs.fencegate("", "audit", "--verify", member.toString());
-            digests.add(Programs.fencegate("", "journal", "digest", member.toString(), "--from=1", "--to=" + position)
+            digests.add(Programs.fencegate("", "journal", "digest", member.toString(), "--from=" + from, "--to=" + position)
                     .replaceFirst("(?s).*sha256=(\\w+).*", "$1"));
         }
         assertEquals(1, digests.size(), digests::toString);
