@@ -140,8 +140,6 @@
         <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djava.lang.Integer.IntegerCache.high=16384</test.jvm.flags>
         <!-- A media driver fills its counters file at each start. This makes it 16 MiB instead of 46, for 16,384 counters. -->
         <test.driver.flags>-Daeron.counters.buffer.length=2m</test.driver.flags>
-        <!-- Whether the short forms of chaos combined and chaos network run at the same time. -->
-        <tests.overlap>true</tests.overlap>
         <!-- Long forms run with -Pfull: tests tagged "full", and all cases of tests that read tests.full. -->
         <tests.full>false</tests.full>
         <tests.excluded>full</tests.excluded>
@@ -680,7 +678,6 @@
             <properties>
                 <tests.full>true</tests.full>
                 <tests.excluded/>
-                <tests.overlap>false</tests.overlap>
                 <test.driver.flags/>
                 <test.fork.timeout>3600</test.fork.timeout>
             </properties>

@@ -156,7 +156,7 @@
                 </configuration>
             </plugin>
             <plugin>
-                <!-- One JVM, in which JUnit overlaps the two chaos runs, and gives FloodsIT the cores for itself. -->
+                <!-- What compares times needs the cores for itself. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <executions>
@@ -170,9 +170,6 @@
                             <forkCount>1</forkCount>
                             <!-- Behind each flood the driver has to notice that its clients are gone: by default that takes seconds. -->
                             <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} ${test.archive.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
-                            <systemPropertyVariables>
-                                <junit.jupiter.execution.parallel.enabled>${tests.overlap}</junit.jupiter.execution.parallel.enabled>
-                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>

@@ -13,11 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code chaos combined}: its short round, or a round of random steps with {@code -Pfull}. */
-@Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(SharedClassData.class)
 class CombinedIT {
     @Test

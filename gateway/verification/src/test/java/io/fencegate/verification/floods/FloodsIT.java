@@ -20,13 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The short form of {@code chaos floods}: verdicts, journal and memory, and a neighbour that is not starved. It runs behind all
  * other tests, and alone: what they begin or end between two blocks would be taken for the flood's doing.
  */
-@Isolated
 @ExtendWith(SharedClassData.class)
 class FloodsIT {
     private static final List<Flood> FLOODS = TestForm.IS_FULL ? List.of(Flood.values()) : List.of(Flood.GARBAGE);

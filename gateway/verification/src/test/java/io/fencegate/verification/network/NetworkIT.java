@@ -13,11 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code chaos network} with three members: a few faults, or every kind with {@code -Pfull}. */
-@Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(SharedClassData.class)
 class NetworkIT {
     private static final List<String> SHORT_FORM = List.of(
