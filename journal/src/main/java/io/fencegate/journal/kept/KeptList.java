@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Internal: the kept files that belong to a start of history, oldest first. It tells a missing file from a removed one,
- * and a valid file from what an interrupted retention left.
+ * Internal: the kept files that belong to a start of history, oldest first. It distinguishes a missing file from a
+ * removed one, and a valid file from what an interrupted retention left.
  *
  * <pre>
  *   0 magic   8 positionStart   16 positionCopied   24 for each file: id, length, positionFirst, positionLast   crc

@@ -66,7 +66,7 @@ final class IndexFiles implements AutoCloseable {
         return directory.resolve(String.format(Locale.ROOT, "%012d.idx", positionFirst));
     }
 
-    /** Returns a number that tells one index's blocks from those of all others. */
+    /** Returns a number that distinguishes one index's blocks from those of all others. */
     int newCacheId() {
         return ++cacheIdLast;
     }
