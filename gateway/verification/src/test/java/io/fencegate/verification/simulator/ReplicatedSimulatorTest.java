@@ -49,6 +49,15 @@ class ReplicatedSimulatorTest {
         }
     }
 
+    /** In this seed, a copy of a refused write arrives a second late, just as the writer reuses its sequence. */
+    @Test
+    void aLateCopyOfARefusedWriteIsNotAcknowledgedAsItsSuccessor() {
+        final Plan plan = ReplicatedPlans.of(4345);
+
+        assertTrue(plan.settings().network().isDatagram());
+        assertNull(Judgement.of(plan).breach());
+    }
+
     @Test
     void aSeedGivesTheSameHistoryTwice() {
         for (long seed = 1; seed <= 10; seed++) {

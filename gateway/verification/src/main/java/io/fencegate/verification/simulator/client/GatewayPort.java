@@ -29,6 +29,10 @@ import org.agrona.DirectBuffer;
  * again after a pause when it is lost. With a replicated gateway it tries the next member when it is refused or gets no
  * response, and pauses after each round.
  *
+ * <p>A writer gives a refused write's sequence to its next write, and a response names only the sequence. That relies on
+ * Aeron's order within a session. On a network without that order, a late copy of the refused write could be
+ * acknowledged in place of the new one, so there the port starts a new session before it reuses a sequence.
+ *
  * <p>One thread.
  */
 final class GatewayPort implements SessionPort {
@@ -48,6 +52,7 @@ final class GatewayPort implements SessionPort {
     private final Map<Long, WriterSession> writerByOpen = new HashMap<>();
     private final Map<Long, WriterSession> writerByTrim = new HashMap<>();
     private final Map<Integer, Map<Long, WriterSession>> routes = new HashMap<>();
+    private final Map<WriteId, Integer> sentCrcs = new HashMap<>();
     private Connection connection;
     private GatewayIdentity identity;
     private String lossReason = "";
@@ -59,6 +64,8 @@ final class GatewayPort implements SessionPort {
     private long sentNs;
     private int member;
     private boolean isReadTimed;
+
+    private record WriteId(int handle, long token, long sequence) {}
 
     GatewayPort(
             final Actor client,
@@ -312,7 +319,7 @@ final class GatewayPort implements SessionPort {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!isActive) {
+        if (!isActive || !claimSequence(new WriteId(handle, token, sequence), payloadCrc)) {
             return false;
         }
         final byte[] payload = new byte[length];
@@ -335,9 +342,28 @@ final class GatewayPort implements SessionPort {
         return true;
     }
 
+    /** Ends an unordered session that has carried other bytes under this sequence, and then returns false. */
+    private boolean claimSequence(final WriteId write, final int payloadCrc) {
+        if (!world.network().isOrdered() && sentCrcs.computeIfAbsent(write, key -> payloadCrc) != payloadCrc) {
+            lose("reused=sequence");
+        }
+        return isActive;
+    }
+
+    private boolean claimSequences(final int handle, final long token, final long sequenceFirst, final Batch batch) {
+        final AppendRecords records = new AppendRecords();
+        records.wrap(batch.packed(), 0, batch.packedLength());
+        for (long sequence = sequenceFirst; records.next(); sequence++) {
+            if (!claimSequence(new WriteId(handle, token, sequence), records.payloadCrc())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     @Override
     public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
-        if (!isActive) {
+        if (!isActive || !claimSequences(handle, token, sequence, batch)) {
             return false;
         }
         final AppendRecords records = new AppendRecords();
@@ -411,6 +437,7 @@ final class GatewayPort implements SessionPort {
             writerByOpen.clear();
             writerByTrim.clear();
             routes.clear();
+            sentCrcs.clear();
             calls.onSessionLost();
         }
     }

@@ -83,6 +83,11 @@ public final class Network {
         return settings.isDatagram() ? new DatagramStream(this, from, to) : new OrderedStream(this, agenda, from, to);
     }
 
+    /** {@return whether a stream delivers its messages in order and at most once, as Aeron does} */
+    public boolean isOrdered() {
+        return !settings.isDatagram();
+    }
+
     /** Sends a message that may be lost, doubled, late or early: on its own. */
     void sendAlone(final Actor from, final Actor to, final Object message) {
         if (isCalm) {
