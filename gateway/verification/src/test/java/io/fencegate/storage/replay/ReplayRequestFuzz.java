@@ -11,7 +11,8 @@ public final class ReplayRequestFuzz {
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final ReplayRequest request =
                 ReplayRequest.decode(new RequestHeader().wrap(new UnsafeBuffer(bytes), 0, bytes.length));
-        if (request != null && !ResourceName.isValid(request.name(), 0, request.name().capacity())) {
+        if (request != null
+                && !ResourceName.isValid(request.name(), 0, request.name().capacity())) {
             throw new AssertionError("nameLength=" + request.name().capacity());
         }
     }

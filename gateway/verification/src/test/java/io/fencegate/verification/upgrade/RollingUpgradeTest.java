@@ -131,7 +131,8 @@ class RollingUpgradeTest {
         final String early = "--ticket="
                 + Programs.fencegate("", "acquire", "early", "--ttl=1h", "--sequencer=" + endpoints)
                         .strip();
-        final String filled = call(connection, ("x".repeat(32_000) + "\n").repeat(LONG_RECORDS), "write", "early", early);
+        final String filled =
+                call(connection, ("x".repeat(32_000) + "\n").repeat(LONG_RECORDS), "write", "early", early);
         load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, channel, "true"));
         progress("go");
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
@@ -217,7 +218,8 @@ class RollingUpgradeTest {
         final String batch = call(connection, "a\nb\n", "write", "early", ticket, "--atomic", "--if-next=" + next);
         assertEquals(next + 1, number(batch, " offset="), batch);
         final String orders = call(connection, "", "read", "orders", "--from-offset=0", "--json");
-        assertEquals(call(connection, "", "read", "orders", "--all").lines().count() - 1, number(orders, "\"offset\":"));
+        assertEquals(
+                call(connection, "", "read", "orders", "--all").lines().count() - 1, number(orders, "\"offset\":"));
 
         final int leader = leader();
         gateways[leader].close();
@@ -290,8 +292,9 @@ class RollingUpgradeTest {
             assertTrue(Files.notExists(member.resolve("journal.damaged")), member + " set its journal aside");
             assertTrue(Files.notExists(member.resolve("raft-aside")), member + " set its log aside");
             Programs.fencegate("", "audit", "--verify", member.toString());
-            digests.add(Programs.fencegate("", "journal", "digest", member.toString(), "--from=" + from, "--to=" + position)
-                    .replaceFirst("(?s).*sha256=(\\w+).*", "$1"));
+            digests.add(
+                    Programs.fencegate("", "journal", "digest", member.toString(), "--from=" + from, "--to=" + position)
+                            .replaceFirst("(?s).*sha256=(\\w+).*", "$1"));
         }
         assertEquals(1, digests.size(), digests::toString);
     }
