@@ -121,7 +121,7 @@ class LockTest {
 
     @Test
     void theLeaseIsRenewedWhileTheProgramRuns() throws Exception {
-        try (Spawned lock = lock("kept", "300ms", "sleep 1; kill -9 $$")) {
+        try (Spawned lock = lock("kept", "2s", "sleep 6.5; kill -9 $$")) {
             assertEquals(128 + 9, lock.awaitExit(), lock.err());
         }
     }
