@@ -40,7 +40,11 @@ class WornDiskTest {
                     CommandException.class,
                     () -> Await.working(workload::write, () -> !host.isReady(), "the end of the gateway"));
             assertTrue(ended.getMessage().contains("it ended with exit code 5"), ended.getMessage());
-            assertTrue(ended.getMessage().contains("Input/output error"), ended.getMessage());
+            // If another file meets the error first, ext4 has turned read-only by the time of the journal's flush.
+            assertTrue(
+                    ended.getMessage().contains("Input/output error")
+                            || ended.getMessage().matches("(?s).*cannot be synced.*Read-only file system.*"),
+                    ended.getMessage());
         }
     }
 }
