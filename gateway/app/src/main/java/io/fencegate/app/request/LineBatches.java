@@ -76,7 +76,7 @@ final class LineBatches implements Iterator<DirectBuffer> {
         return line;
     }
 
-    /** Like {@link #next()}, but returns the line as an array of its own. */
+    /** Like {@link #next()}, but returns a copy in a new array. */
     byte[] nextCopy() {
         final DirectBuffer next = next();
         final byte[] copy = new byte[next.capacity()];
