@@ -30,6 +30,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class BatchPublisher implements Proposals {
     private static final int LENGTH_OFFSET = MessageHeaderDecoder.lengthEncodingOffset();
 
+    /**
+     * While the members are low on space, fences and trims may use this many bytes of their disk reserve, so that a
+     * holder can still free space. Without a bound, they would go on until the members have to stop.
+     */
+    static final int RESERVE_LENGTH = 16 << 20;
+
+    /** Trims leave half of it to fences. */
+    static final int TRIM_RESERVE_LENGTH = RESERVE_LENGTH / 2;
+
     private final RecordEncoder encoder = new RecordEncoder();
     private final RecordValues values = new RecordValues();
     private final UnsafeBuffer buffer;
@@ -47,6 +56,7 @@ final class BatchPublisher implements Proposals {
     private int sentFingerprint;
     private long sentBarrier;
     private boolean isBarrierRequested;
+    private int reserveUsed;
 
     BatchPublisher(
             final UnsafeBuffer buffer, final LogPoint end, final long generation, final BooleanSupplier isLowOnSpace) {
@@ -123,6 +133,9 @@ final class BatchPublisher implements Proposals {
     @Override
     public void onDutyCycle(final long epochNs) {
         timestampNs = epochNs;
+        if (reserveUsed > 0 && !isLowOnSpace.getAsBoolean()) {
+            reserveUsed = 0;
+        }
     }
 
     @Override
@@ -147,7 +160,12 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public boolean hasRoomForFence() {
-        return free() >= BatchDescriptor.align(JournalLimits.FENCE_LENGTH_MAX);
+        return free() >= BatchDescriptor.align(JournalLimits.FENCE_LENGTH_MAX) && reserveUsed < RESERVE_LENGTH;
+    }
+
+    @Override
+    public boolean hasRoomForTrim() {
+        return hasRoomForFence() && reserveUsed < TRIM_RESERVE_LENGTH;
     }
 
     @Override
@@ -194,7 +212,7 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
-        return add(next().encodeTrimmed(handle, token, offsetBefore));
+        return addUsingReserve(next().encodeTrimmed(handle, token, offsetBefore));
     }
 
     /** Proposes a resource's offsets. The record's own position becomes the resource's incarnation. */
@@ -209,12 +227,12 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public void appendFenceRaised(final int handle, final OpenRequest open) {
-        add(next().encodeFenceRaised(values.of(handle, open)));
+        addUsingReserve(next().encodeFenceRaised(values.of(handle, open)));
     }
 
     @Override
     public void appendFenceRaised(final int handle, final OpenRequest open, final SessionIdentity identity) {
-        add(next().encodeFenceRaised(values.of(handle, open, identity)));
+        addUsingReserve(next().encodeFenceRaised(values.of(handle, open, identity)));
     }
 
     @Override
@@ -224,7 +242,7 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public void reclaim(final int handle, final long token) {
-        add(next().encodeFenceReclaimed(handle, token));
+        addUsingReserve(next().encodeFenceReclaimed(handle, token));
     }
 
     @Override
@@ -243,6 +261,13 @@ final class BatchPublisher implements Proposals {
 
     private RecordEncoder next() {
         return encoder.wrap(buffer, tail).head(position + 1, 0, timestampNs, 0);
+    }
+
+    private long addUsingReserve(final int length) {
+        if (isLowOnSpace.getAsBoolean()) {
+            reserveUsed += length;
+        }
+        return add(length);
     }
 
     private long add(final int length) {

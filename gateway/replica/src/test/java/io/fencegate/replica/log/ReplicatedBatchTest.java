@@ -13,13 +13,15 @@ import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.session.BatchHeader;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A batch that spans log entries is applied whole or not at all. */
+/** A batch that spans log entries is applied whole or not at all, and a leader proposes only what has room. */
 class ReplicatedBatchTest {
     private static final int LENGTH = 40_000;
     private static final List<String> WHOLE =
@@ -110,6 +112,35 @@ class ReplicatedBatchTest {
         assertEquals(Recorder.Room.AVAILABLE, roomForLargest());
         isLowOnSpace = true;
         assertEquals(Recorder.Room.NONE, roomForLargest());
+    }
+
+    @Test
+    void trimsAndFencesUseABoundedPartOfTheDiskReserve() {
+        final OpenRequest open = new OpenRequest().name(new UnsafeBuffer(new byte[] {'a'}), 0, 1);
+        final int lengthMax = 2 * BatchPublisher.RESERVE_LENGTH;
+        final Runnable trim = () -> leader.appendTrimmed(0, 7, 0);
+        assertTrue(proposeWhile(leader::hasRoomForTrim, trim, lengthMax) >= lengthMax, "there is space");
+
+        isLowOnSpace = true;
+        final long trims = proposeWhile(leader::hasRoomForTrim, trim, lengthMax);
+        assertEquals(BatchPublisher.TRIM_RESERVE_LENGTH, trims);
+        final long fences = proposeWhile(leader::hasRoomForFence, () -> leader.appendFenceRaised(0, open), lengthMax);
+        assertEquals(BatchPublisher.RESERVE_LENGTH, trims + fences, BatchPublisher.RESERVE_LENGTH / 10.0);
+
+        isLowOnSpace = false;
+        leader.onDutyCycle(0);
+        assertTrue(leader.hasRoomForTrim() && leader.hasRoomForFence());
+    }
+
+    /** Returns the bytes of records that were sent to the log, with their padding. */
+    private long proposeWhile(final BooleanSupplier hasRoom, final Runnable propose, final int lengthMax) {
+        final MutableLong sent = new MutableLong();
+        while (sent.get() < lengthMax && hasRoom.getAsBoolean()) {
+            propose.run();
+            leader.flush((buffer, offset, length) -> sent.addAndGet(length - BatchDescriptor.HEADER_LENGTH) > 0, 0);
+            leader.onDutyCycle(0);
+        }
+        return sent.get();
     }
 
     private Recorder.Room roomForLargest() {
