@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retention in the journal of an upgraded member, before and after its leader has assigned the offsets. */
 class PinnedSegmentsTest {
-    private static final Path GOLDEN = Path.of(System.getProperty("root.directory"))
+    static final Path GOLDEN = Path.of(System.getProperty("root.directory"))
             .resolve("journal/src/test/resources/golden/journal-2-schema-3.txt");
 
     private static final int LOG = 2;
@@ -114,6 +114,38 @@ class PinnedSegmentsTest {
     }
 
     @Test
+    void aLaterMarkNeedsNoSecondReplayToFindItsAssignment() throws IOException {
+        final int late = BUSY + 1;
+        nextSegment();
+        rig.raise(journal, late, "late", TOKEN);
+        rig.write(journal, late, TOKEN, 1, "x");
+        rig.write(journal, late, TOKEN, 2, "y");
+        final long afterLate = journal.position();
+        nextSegment();
+        final long second = journal.position();
+        nextSegment();
+        final Path replayed = directory.segmentFile(journal.generation(), journal.segment());
+        nextSegment();
+        assign(LOG, 0, 2, INCARNATION);
+        assign(late, 1, 9, INCARNATION);
+        assign(RecordView.NO_HANDLE, 0, 0, 0);
+        journal.appender().appendTrimmed(LOG, TOKEN, 0);
+        checkpoint();
+        final JournalRetention retention = new JournalRetention(path);
+        retention.keepFrom(afterLate);
+        assertEquals(List.of("0 a", "1 b"), keptRecords(0, 2));
+
+        journal.appender().appendTrimmed(late, TOKEN, 0);
+        Files.move(replayed, path.resolve("moved"));
+        try {
+            retention.keepFrom(second);
+        } finally {
+            Files.move(path.resolve("moved"), replayed);
+        }
+        assertEquals(List.of("7 x", "8 y"), keptRecords(late, 1, 9));
+    }
+
+    @Test
     void aMarkAfterACheckpointThatIsNotNumberedPostponesRetention() {
         nextSegment();
         checkpoint();
@@ -141,12 +173,16 @@ class PinnedSegmentsTest {
     }
 
     private List<String> keptRecords(final long offsetTrimmed, final long offsetEnd) {
+        return keptRecords(LOG, offsetTrimmed, offsetEnd);
+    }
+
+    private List<String> keptRecords(final int handle, final long offsetTrimmed, final long offsetEnd) {
         final List<String> records = new ArrayList<>();
         final RecordView record = new RecordView();
         try (KeptRecords kept = new KeptRecords(directory, journal.journalId())) {
             kept.refresh();
-            for (long offset = kept.offsetFirst(LOG, INCARNATION, offsetTrimmed, offsetEnd);
-                    kept.read(LOG, INCARNATION, offset, record);
+            for (long offset = kept.offsetFirst(handle, INCARNATION, offsetTrimmed, offsetEnd);
+                    kept.read(handle, INCARNATION, offset, record);
                     offset++) {
                 records.add(offset + " " + JournalRig.text(record.bytes()));
             }

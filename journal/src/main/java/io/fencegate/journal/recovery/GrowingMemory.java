@@ -3,18 +3,20 @@ package io.fencegate.journal.recovery;
 import org.agrona.UnsafeApi;
 
 /**
- * A growable block of off-heap memory. Growing may change its address.
+ * Internal: a growable block of off-heap memory. Growing may change its address.
  *
  * <p>Not thread-safe.
  */
-final class GrowingMemory implements AutoCloseable {
+public final class GrowingMemory implements AutoCloseable {
     private static final long LENGTH_INITIAL = 64 << 10;
 
     private long address;
     private long length;
 
+    public GrowingMemory() {}
+
     /** Grows the block to at least {@code needed} bytes. New bytes are not zeroed. */
-    void ensureCapacity(final long needed) {
+    public void ensureCapacity(final long needed) {
         if (needed > length) {
             final long grown = Math.max(needed, Math.max(LENGTH_INITIAL, 2 * length));
             address = address == 0 ? UnsafeApi.allocateMemory(grown) : UnsafeApi.reallocateMemory(address, grown);
@@ -22,7 +24,7 @@ final class GrowingMemory implements AutoCloseable {
         }
     }
 
-    long address() {
+    public long address() {
         return address;
     }
 

@@ -62,6 +62,7 @@ public final class Removal implements AutoCloseable {
     private final Survivors survivors;
     private final SurvivorCopy copy;
     private final OldSegments segments;
+    private final Renumbering renumbering;
     private final Consumer<KeptChange.Step> onStep;
     private int cancellations;
 
@@ -78,6 +79,7 @@ public final class Removal implements AutoCloseable {
             final Consumer<KeptChange.Step> onStep) {
         this.fenceLog = fenceLog;
         this.segments = segments;
+        this.renumbering = renumbering;
         this.onStep = onStep;
         journal = segments.directory();
         directory = new KeptDirectory(journal);
@@ -102,6 +104,11 @@ public final class Removal implements AutoCloseable {
         do {
             isDone = tryRemoveUpTo(target);
         } while (!isDone);
+        try (TrimmedHistory history = TrimmedHistory.open(journal)) {
+            if (history.isNumbered()) {
+                renumbering.forget();
+            }
+        }
         compact();
     }
 

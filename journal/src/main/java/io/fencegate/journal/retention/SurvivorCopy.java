@@ -98,8 +98,8 @@ final class SurvivorCopy {
         if (resource.lastPosition() == position) {
             return new Place(resource.incarnation(), resource.offsetNext() - 1);
         }
-        if (!isFinal && !renumbering.knows(handle)) {
-            renumbering.learn(directory, journalId, checkpoint, survivors::isKept);
+        if (!isFinal) {
+            renumbering.learn(directory, journalId, checkpoint);
         }
         final Place place = isFinal ? local : renumbering.translate(handle, position, local);
         final long offset = place.offset();
