@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentTrim;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -245,6 +246,38 @@ class FullDiskTest {
         try (Journal journal = Journal.open(config, rig)) {
             assertEquals(2, journal.generation());
         }
+    }
+
+    @Test
+    void anUpgradeWithoutSpaceForItsCheckpointLeavesNothingThatTheEarlierReleaseRefuses() throws Exception {
+        mount("tmpfs");
+        final JournalConfig config = new JournalConfig(disk.resolve("journal"), MEBIBYTE, FREE_FLOOR, 64 << 10);
+        final JournalDirectory directory = new JournalDirectory(Files.createDirectory(config.directory()));
+        DirectoryText.restore(Files.readAllLines(PinnedSegmentsTest.GOLDEN), directory.root());
+        final long checkpoint = directory.checkpointLast();
+        // A start first releases unused space, of which there is to be none.
+        new SegmentTrim(directory, JournalVerifier.verify(directory.root()).journalId())
+                .trim(directory.generationLast());
+        WriterLock.acquire(directory).close();
+        fill(disk.resolve("fence-log"), config.fenceLogReserveLength());
+        fill(disk.resolve("reserved-by-the-last-stop"), 2 * MEBIBYTE);
+        fill(disk.resolve("others"), Long.MAX_VALUE);
+        Files.delete(disk.resolve("fence-log"));
+        Files.deleteIfExists(directory.fenceLog(checkpoint + 1));
+        fill(disk.resolve("rest"), Files.getFileStore(disk).getUsableSpace() - config.fenceLogReserveLength());
+
+        final String error = assertThrows(UncheckedIOException.class, () -> Journal.open(config, rig))
+                .getMessage();
+        assertTrue(error.matches("checkpoint cannot be written: .* lengthMax=\\d+; .* free .*"), error);
+        assertEquals(List.of(checkpoint), directory.checkpoints());
+        assertEquals(List.of(checkpoint), directory.fenceLogs());
+
+        Files.delete(disk.resolve("reserved-by-the-last-stop"));
+        try (Journal journal = Journal.open(config, rig)) {
+            assertTrue(journal.isDiskFull());
+            assertTrue(journal.appender().hasRoomForFence());
+        }
+        assertNull(JournalVerifier.verify(directory.root()).violation());
     }
 
     @Test

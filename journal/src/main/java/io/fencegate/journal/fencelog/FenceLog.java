@@ -91,7 +91,11 @@ public final class FenceLog implements AutoCloseable {
             // nothing.
             file = FenceLogFileWriter.create(directory, number, journalId, fileLength);
             final CheckpointReplacement replacement = new CheckpointReplacement(directory, journalId, number);
-            replacement.put(number, checkpoint, table);
+            try {
+                replacement.put(number, checkpoint, table);
+            } catch (final UncheckedIOException e) {
+                throw abandonStart(directory, number, table, e);
+            }
             replacement.removeBelow(number);
             final FenceLog log = new FenceLog(directory, journalId, file, checkpoint);
             log.writeSlot();
@@ -104,6 +108,27 @@ public final class FenceLog implements AutoCloseable {
             CloseHelper.quietClose(file);
             throw e;
         }
+    }
+
+    /**
+     * Removes the new file of a start whose checkpoint could not be written, and returns the error to report. After an
+     * upgrade the checkpoint is longer, and may not fit in the space that the earlier release reserved. That release
+     * would refuse the file, and without it can still start.
+     */
+    private static UncheckedIOException abandonStart(
+            final JournalDirectory directory,
+            final long number,
+            final FenceLedger table,
+            final UncheckedIOException cause)
+            throws IOException {
+        if (directory.checkpointLast() < number && Files.notExists(directory.fenceLog(number + 1))) {
+            Files.deleteIfExists(directory.fenceLog(number));
+        }
+        return new UncheckedIOException(
+                "checkpoint cannot be written: directory=" + directory.root() + " resources=" + table.size()
+                        + " lengthMax=" + (long) table.size() * JournalLimits.RESOURCE_LENGTH_MAX
+                        + "; if the disk is full, free that many bytes and start again",
+                cause.getCause());
     }
 
     private static long numberNext(final JournalDirectory directory) throws IOException {
