@@ -16,6 +16,7 @@ import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.retention.OldSegments;
+import io.fencegate.journal.retention.Overhead;
 import io.fencegate.journal.retention.Removal;
 import io.fencegate.journal.retention.Renumbering;
 import io.fencegate.journal.retention.RetentionLock;
@@ -187,11 +188,27 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
+        return keepLast(lengthBytes, Overhead.NONE, stepBytes);
+    }
+
+    /**
+     * Applies a running gateway's size limit. This is like {@link #keepLast}, but the index, Chronicle's metadata and
+     * the preallocated files count too, for up to a quarter of the limit.
+     *
+     * @param config the configuration of this journal's gateway
+     * @param stepBytes as for {@link #keepLast}
+     * @return what was removed
+     */
+    public Removed keepWithinLimit(final JournalConfig config, final long stepBytes) {
+        return keepLast(config.retainedBytes(), Overhead.of(config), stepBytes);
+    }
+
+    private Removed keepLast(final long lengthBytes, final Overhead overhead, final long stepBytes) {
         final List<StoredSegment> stored = listSegments();
         int first = stored.size();
         for (long kept = 0; first > 0; first--) {
             kept += length(stored.get(first - 1));
-            if (kept > lengthBytes) {
+            if (kept > overhead.roomForRecords(lengthBytes, stored.size() - first + 1)) {
                 break;
             }
         }

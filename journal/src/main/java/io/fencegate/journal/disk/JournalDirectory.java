@@ -135,6 +135,11 @@ public final class JournalDirectory {
         return path.resolveSibling(path.getFileName() + ".new");
     }
 
+    /** Returns the directory of the segments' index files. */
+    public Path index() {
+        return root.resolve("index");
+    }
+
     /** Returns the directory for copies of truncated data. */
     public Path aside() {
         return root.resolve("aside");

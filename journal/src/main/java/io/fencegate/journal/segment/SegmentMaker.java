@@ -36,11 +36,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One thread at a time, and never the event loop.
  */
 public final class SegmentMaker {
+    /** The length of the metadata file that Chronicle maps. */
+    public static final int METADATA_LENGTH = 128 << 10;
+
     private static final String METADATA_FILE = "metadata.cq4t";
     private static final String PREPARED_FILE = JournalDirectory.QUEUE_FILE.replace(".cq4", ".precreated");
-
-    /** The length of the metadata file that Chronicle maps. */
-    private static final int METADATA_LENGTH = 128 << 10;
 
     /** More than the records in a segment, so that the queue's index never needs another entry. */
     private static final int INDEX_SPACING = 1 << 24;

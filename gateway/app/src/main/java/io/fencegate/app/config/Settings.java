@@ -104,6 +104,7 @@ public final class Settings {
             "",
             Readers.optional(Readers.size(MIB, 1L << 50)),
             "Amount of journal history to keep, such as 100g; at least 1m."
+                    + " It includes the index and the preallocated segments, for up to a quarter."
                     + " Each resource's last record, and the untrimmed records of kept resources, are stored on top of it."
                     + " Empty: no size limit.");
 

@@ -39,9 +39,9 @@ public final class CheckpointAgent implements Agent {
     private static final long INTERVAL_NS = 10_000_000_000L;
 
     /** The shortest interval between checkpoints that are due because the journal has outgrown its limit. */
-    private static final long GROWTH_INTERVAL_NS = 1_000_000_000L;
+    private static final long GROWTH_INTERVAL_NS = 200_000_000L;
 
-    /** The longest that a trim or deletion waits for a checkpoint while kept data exceeds the retention limit. */
+    /** The longest that a trim or deletion waits for a checkpoint while it could free much kept data. */
     private static final long EXCESS_INTERVAL_NS = 60_000_000_000L;
 
     /**
@@ -55,7 +55,10 @@ public final class CheckpointAgent implements Agent {
     /** A checkpoint is due after this share of the retained bytes, so that retention can remove older history. */
     private static final int GROWTH_SHARE = 16;
 
-    /** The same for the retained time. */
+    /** The agent stops resting while retention lags behind the writers by this share of the retained bytes. */
+    private static final int LAG_SHARE = 8;
+
+    /** A checkpoint is due after this share of the retained time. */
     private static final int AGE_SHARE = 8;
 
     /**
@@ -74,7 +77,15 @@ public final class CheckpointAgent implements Agent {
     private final long backlogLengthMax;
     private Checkpoint last;
     private int segmentLast;
+
+    /** The segment up to which retention has made room for what was written. */
+    private int segmentRetained;
+
     private boolean isTrimming;
+
+    /** Whether retention has not run since the last checkpoint, or its last step has left much to remove. */
+    private boolean hasTrimBacklog;
+
     private boolean isMissed;
     private long positionFirst;
     private long triedNs;
@@ -114,6 +125,7 @@ public final class CheckpointAgent implements Agent {
         keptData = new KeptDataMonitor(config, counters);
         last = journal.recovered().end();
         segmentLast = journal.segment();
+        segmentRetained = segmentLast;
         triedNs = clock.nanoTime();
         writtenNs = triedNs;
         syncRequestedNs = triedNs;
@@ -123,17 +135,24 @@ public final class CheckpointAgent implements Agent {
 
     @Override
     public void onStart() {
-        Background.enter(REST_US, () -> journal.lengthAfter(last) >= HURRY_FACTOR * backlogLimit());
+        Background.enter(REST_US, this::isUrgent);
         keptData.update(clock.nanoTime());
+    }
+
+    /** Returns whether the writers outrun the checkpoints or retention, so that the agent must not rest. */
+    boolean isUrgent() {
+        // Up to one segment and one checkpoint's length are written before retention is even due.
+        final long lagMax = Math.max(
+                config.retainedBytes() / LAG_SHARE, 2 * Math.max(config.segmentLength(), checkpointLengthMax()));
+        return (journal.segment() - segmentRetained) * config.segmentLength() >= lagMax
+                || journal.lengthAfter(last) >= HURRY_FACTOR * backlogLimit();
     }
 
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();
         final long waitedNs = nowNs - syncRequestedNs;
-        if (journal.isDiskFull()
-                ? waitedNs >= INTERVAL_NS
-                : keptData.isAboveLimit() && waitedNs >= EXCESS_INTERVAL_NS) {
+        if (journal.isDiskFull() ? waitedNs >= INTERVAL_NS : isKeptDataLarge() && waitedNs >= EXCESS_INTERVAL_NS) {
             syncRequestedNs = nowNs;
             positionToSync = journal.position();
         }
@@ -166,7 +185,7 @@ public final class CheckpointAgent implements Agent {
                     && hasGrown()
                     && journal.lengthAfter(last) >= checkpointLengthMax();
             // Back-to-back checkpoints would leave retention no time.
-            return (isBacklogLong || isOutgrown) && !isMissed && !isTrimming;
+            return (isBacklogLong || isOutgrown) && !isMissed && !hasTrimBacklog;
         }
         return isBacklogLong || last.isOverdue(synced) || isRetentionDue(nowNs);
     }
@@ -205,6 +224,7 @@ public final class CheckpointAgent implements Agent {
         }
         // Also after a failed checkpoint: retention may free the space that the next one needs.
         isTrimming = config.isTrimmed();
+        hasTrimBacklog = isTrimming;
         if (!isTrimming) {
             // A command may have applied retention.
             keptData.update(nowNs);
@@ -215,10 +235,12 @@ public final class CheckpointAgent implements Agent {
 
     /** Returns whether enough was written, or enough time has passed, that retention may have history to remove. */
     private boolean isRetentionDue(final long nowNs) {
-        final boolean mayShrinkKept = keptData.isAboveLimit()
-                && journal.syncedPosition() > last.position()
-                && nowNs - writtenNs >= EXCESS_INTERVAL_NS;
+        final boolean mayShrinkKept = positionToSync > last.position() && journal.syncedPosition() >= positionToSync;
         return hasGrown() || nowNs - writtenNs >= config.retainedNs() / AGE_SHARE || isSpaceNeeded() || mayShrinkKept;
+    }
+
+    private boolean isKeptDataLarge() {
+        return keptData.length() > config.retainedBytes() / GROWTH_SHARE;
     }
 
     private boolean hasGrown() {
@@ -235,14 +257,21 @@ public final class CheckpointAgent implements Agent {
 
     /** Removes some old history. Returns false if there is no more. */
     private boolean trim() {
+        final int segment = journal.segment();
+        int segmentReached = segment;
+        hasTrimBacklog = false;
         try {
-            JournalRetention.Removed removed = retention.keepLast(config.retainedBytes(), TRIM_LENGTH);
+            JournalRetention.Removed removed = retention.keepWithinLimit(config, TRIM_LENGTH);
             if (config.retainedNs() < JournalConfig.RETAINED_NS_ALL) {
                 final long sinceNs = retentionClock.at(wallNs(), clock.nanoTime()) - config.retainedNs();
                 removed = removed.and(retention.keepSince(sinceNs, TRIM_LENGTH));
             }
             if (removed.segments() > 0) {
                 LOGGER.info("retention removed old history: {}", removed);
+            }
+            if (removed.bytes() >= TRIM_LENGTH) {
+                hasTrimBacklog = true;
+                segmentReached = Math.min(segment, segmentRetained + removed.segments());
             }
             final boolean isLater = removed.positionFirst() > positionFirst;
             positionFirst = removed.positionFirst();
@@ -255,6 +284,8 @@ public final class CheckpointAgent implements Agent {
             // Recovery does not read that history, so keep serving, and leave the files for the operator to inspect.
             LOGGER.warn("retention failed to remove old history: directory={}", config.directory(), e);
             return false;
+        } finally {
+            segmentRetained = segmentReached;
         }
     }
 

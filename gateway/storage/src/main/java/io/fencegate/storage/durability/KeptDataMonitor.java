@@ -26,7 +26,7 @@ final class KeptDataMonitor {
     private final JournalConfig config;
     private final CheckpointCounters counters;
     private final Consumer<String> warnings;
-    private boolean isAboveLimit;
+    private long length;
     private boolean hasWarned;
     private long warnedNs;
 
@@ -42,11 +42,10 @@ final class KeptDataMonitor {
 
     void update(final long nowNs) {
         try {
-            final long length = KeptUsage.total(config.directory());
+            length = KeptUsage.total(config.directory());
             counters.kept(
                     length, config.retainedBytes() == JournalConfig.RETAINED_BYTES_ALL ? 0 : config.retainedBytes());
-            isAboveLimit = length > config.retainedBytes();
-            if (isAboveLimit && (!hasWarned || nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
+            if (length > config.retainedBytes() && (!hasWarned || nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
                 hasWarned = true;
                 warnedNs = nowNs;
                 warnings.accept("kept data exceeds journal.retain.length, and retention cannot remove it: keptBytes="
@@ -60,9 +59,9 @@ final class KeptDataMonitor {
         }
     }
 
-    /** Returns whether the kept files exceeded the retention limit at the last update. */
-    boolean isAboveLimit() {
-        return isAboveLimit;
+    /** Returns the total length of the kept files at the last update, in bytes. */
+    long length() {
+        return length;
     }
 
     private String largest() {
