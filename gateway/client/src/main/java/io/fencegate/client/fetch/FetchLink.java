@@ -296,6 +296,10 @@ public final class FetchLink implements AutoCloseable {
                 onUnreadable("unexpected=Fetched");
             } else if (request.link == FetchLink.this) {
                 final Verdict verdict = message.verdict();
+                if (request.cursor().tryReadAhead(message)) {
+                    schedule(request);
+                    send();
+                }
                 afterResponse(request, request.cursor().onResponse(message), verdict);
                 // A reader that catches up overlaps the next fetch with its work. One at the tail delivers first.
                 if (request.cursor().isBehind()) {

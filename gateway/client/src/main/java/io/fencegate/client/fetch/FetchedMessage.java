@@ -79,6 +79,11 @@ public final class FetchedMessage implements FetchResponse {
     }
 
     @Override
+    public void rewind() {
+        records.rewind();
+    }
+
+    @Override
     public long token() {
         return records.token();
     }

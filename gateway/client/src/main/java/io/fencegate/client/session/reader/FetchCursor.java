@@ -14,6 +14,9 @@ import io.fencegate.core.grant.Verdict;
  * <p>When {@link #wantsFetch()}, the transport sends a request with this cursor's fields and calls {@link #onSent()}.
  * It then calls either {@link #onResponse} with the response to that request, or {@link #onConnectionLost()}.
  *
+ * <p>Before it passes on a response, the transport may call {@link #tryReadAhead} and send the next request, so that
+ * the gateway reads while this one is verified.
+ *
  * <p>The first fetch, and the first after a lost connection, is linearizable and does not wait. It fixes the end of a
  * read that does not follow, and shows at once whether the history has changed.
  *
@@ -61,9 +64,16 @@ public final class FetchCursor {
     /** The end of the last whole batch. */
     private final Mark committed = new Mark();
 
+    /** The end of the response that is about to be verified. */
+    private final Mark ahead = new Mark();
+
     private final boolean isFollowing;
     private final Snapshots snapshots;
     private Loading loading = Loading.NO;
+
+    /** Where the next request starts: {@link #received} or {@link #ahead}. */
+    private Mark requested = received;
+
     private GatewayIdentity gateway;
     private long incarnation;
     private long offsetEnd = NO_END;
@@ -99,7 +109,7 @@ public final class FetchCursor {
     }
 
     public long recordOffset() {
-        return received.offset;
+        return requested.offset;
     }
 
     public long incarnation() {
@@ -107,11 +117,11 @@ public final class FetchCursor {
     }
 
     public long generationLast() {
-        return received.generation;
+        return requested.generation;
     }
 
     public long positionLast() {
-        return received.position;
+        return requested.position;
     }
 
     public int countMax() {
@@ -120,7 +130,7 @@ public final class FetchCursor {
         }
         return offsetEnd == NO_END
                 ? Integer.MAX_VALUE
-                : (int) Math.max(1, Math.min(offsetEnd - received.offset, Integer.MAX_VALUE));
+                : (int) Math.max(1, Math.min(offsetEnd - requested.offset, Integer.MAX_VALUE));
     }
 
     public int waitMs() {
@@ -145,12 +155,40 @@ public final class FetchCursor {
     public void onConnectionLost() {
         isInFlight = false;
         isVerified = false;
+        requested = received;
         dropIncompleteBatch();
+    }
+
+    /**
+     * Lets the next request start after a response that has not been verified yet. That is safe, because such a
+     * response is either queued whole or ends the read.
+     *
+     * @return whether more records are known to follow, so that {@link #wantsFetch()} may be true now
+     */
+    public boolean tryReadAhead(final FetchResponse response) {
+        if (!isVerified
+                || loading != Loading.NO
+                || response.verdict() != Verdict.FOUND
+                || response.recordOffset() != received.offset) {
+            return false;
+        }
+        for (ahead.set(received); response.nextRecord(); ahead.offset++) {
+            ahead.generation = response.recordGeneration();
+            ahead.position = response.position();
+        }
+        response.rewind();
+        if (ahead.offset == received.offset || ahead.offset >= Math.min(offsetEnd, response.offsetNext())) {
+            return false;
+        }
+        requested = ahead;
+        isInFlight = false;
+        return true;
     }
 
     /** Returns false if the gateway cannot serve the request now, so that the next one should be delayed. */
     public boolean onResponse(final FetchResponse response) {
-        isInFlight = false;
+        isInFlight &= requested == ahead;
+        requested = received;
         switch (response.verdict()) {
             case RECOVERING, OVERLOADED, SESSION_LIMIT -> {
                 return false;

@@ -26,6 +26,9 @@ public interface FetchResponse {
     /** Moves to the next record, and returns false if there is none. */
     boolean nextRecord();
 
+    /** Moves before the first record again. */
+    void rewind();
+
     long token();
 
     long sequence();

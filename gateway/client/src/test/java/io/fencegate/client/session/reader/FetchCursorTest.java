@@ -49,6 +49,43 @@ class FetchCursorTest {
     }
 
     @Test
+    void theNextFetchLeavesBeforeAResponseIsVerified() {
+        resource.append("a");
+        resource.append("b", "c");
+        resource.countMax = 1;
+        final FetchCursor cursor = follow(0);
+        assertEquals(List.of("0=a"), fetch(cursor));
+
+        final FetchResponse second = resource.respond(cursor, Verdict.FOUND);
+        assertTrue(cursor.tryReadAhead(second));
+        assertTrue(cursor.wantsFetch());
+        assertEquals(2, cursor.recordOffset());
+        assertEquals(resource.records.get(1).position(), cursor.positionLast());
+        cursor.onSent();
+        cursor.onResponse(second);
+        assertFalse(cursor.wantsFetch(), "one is in flight");
+
+        final FetchResponse last = resource.respond(cursor, Verdict.FOUND);
+        assertFalse(cursor.tryReadAhead(last), "a follower at the end delivers first");
+        cursor.onResponse(last);
+        assertEquals(List.of("1=b", "2=c"), drain(cursor));
+    }
+
+    @Test
+    void readingAheadSkipsNothingIfTheConnectionIsLostBeforeTheResponseIsQueued() {
+        resource.append("a");
+        resource.append("b");
+        resource.append("c");
+        resource.countMax = 1;
+        final FetchCursor cursor = follow(0);
+        assertEquals(List.of("0=a"), fetch(cursor));
+        assertTrue(cursor.tryReadAhead(resource.respond(cursor, Verdict.FOUND)));
+        cursor.onSent();
+        cursor.onConnectionLost();
+        assertEquals(List.of("1=b"), fetch(cursor));
+    }
+
+    @Test
     void aBatchIsDeliveredOnlyWhole() {
         resource.append("a", "b", "c");
         resource.countMax = 2;

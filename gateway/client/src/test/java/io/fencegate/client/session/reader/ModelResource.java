@@ -62,6 +62,11 @@ public final class ModelResource {
 
     /** Returns what {@link FetchCursor#onResponse} returns. */
     boolean serve(final FetchCursor cursor, final Verdict verdict) {
+        return cursor.onResponse(respond(cursor, verdict));
+    }
+
+    /** Takes the cursor's next fetch, and returns the response without passing it on. */
+    FetchResponse respond(final FetchCursor cursor, final Verdict verdict) {
         final int start = (int) startOf(cursor);
         final boolean omitsChunks = (cursor.flags() & FetchModes.WITHOUT_CHUNK_PAYLOADS) != 0;
         final int limit = verdict == Verdict.FOUND ? Math.min(countMax, cursor.countMax()) : 0;
@@ -92,7 +97,7 @@ public final class ModelResource {
             throw new AssertionError("the response is malformed");
         }
         cursor.onSent();
-        return cursor.onResponse(response);
+        return response;
     }
 
     private int put(final Stored record, final int at, final int payloadLength) {

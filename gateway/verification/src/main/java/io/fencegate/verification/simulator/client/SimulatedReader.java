@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.client;
 
 import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.FetchResponse;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.ResourceTail;
@@ -109,6 +110,10 @@ final class SimulatedReader {
                 return;
             }
         }
+        fetchIfDue(nowNs);
+    }
+
+    private void fetchIfDue(final long nowNs) {
         if (cursor.wantsFetch()) {
             final Actor gateway = world.gateways().get(member);
             inFlight = FetchRequest.of(
@@ -127,7 +132,11 @@ final class SimulatedReader {
         }
         inFlight = null;
         dueNs = nowNs;
-        if (!cursor.onResponse(reply.decode())) {
+        final FetchResponse response = reply.decode();
+        if (cursor.tryReadAhead(response)) {
+            fetchIfDue(nowNs);
+        }
+        if (!cursor.onResponse(response)) {
             reconnect();
             dueNs += member == 0 ? world.times().attemptTimeoutNs() : 0;
         }
