@@ -214,7 +214,8 @@ public final class AdmissionAgent implements Agent {
     private PendingClient startAdmission(final ClientGroup group, final Image image) {
         final boolean isIpcClient =
                 Endpoints.IPC_REQUESTS.equals(image.subscription().channel());
-        final String channel = endpoints.responsesChannel(isIpcClient, image.correlationId());
+        final String channel = endpoints.responsesChannel(isIpcClient, image.correlationId())
+                + Endpoints.localMtuOption(image.sourceIdentity());
         return new PendingClient(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
     }
 

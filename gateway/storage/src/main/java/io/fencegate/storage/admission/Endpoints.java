@@ -21,6 +21,8 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     /** In bytes. The gateway's host allocates three such terms for each UDP client's requests. */
     static final int UDP_TERM_LENGTH_MAX = 16 << 20;
 
+    private static final int LOCAL_MTU_LENGTH = 8192;
+
     private static final String RESPONSES_OPTIONS =
             "|term-length=" + RESPONSES_TERM_LENGTH + "|response-correlation-id=";
 
@@ -84,6 +86,18 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
                 ? "aeron:ipc?control-mode=response"
                 : "aeron:udp?control-mode=response|control=" + udpAnswers;
         return channel + RESPONSES_OPTIONS + imageCorrelationId;
+    }
+
+    /**
+     * Returns the option that gives responses longer frames if they stay on this host, or else nothing. The driver
+     * makes system calls for each datagram, and only the path to another host limits their length.
+     *
+     * @param source the source identity of the client's image
+     */
+    static String localMtuOption(final String source) {
+        final boolean isLocal =
+                source.equals(IPC_REQUESTS) || source.startsWith("127.") || source.startsWith("0:0:0:0:0:0:0:1:");
+        return isLocal ? "|mtu=" + LOCAL_MTU_LENGTH : "";
     }
 
     private static void checkEndpoint(final String endpoint) {
