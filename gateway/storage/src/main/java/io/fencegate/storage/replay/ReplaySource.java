@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
  * <p>The replay agent's thread.
  */
 public final class ReplaySource implements AutoCloseable {
-    /** While nobody reads, records are indexed in batches at this interval, which leaves the cores to the writers. */
-    private static final long IDLE_INTERVAL_NS = 100_000_000L;
-
     /** The interval at which failures are retried, and retention's changes are adopted. */
     private static final long HOUSEKEEPING_INTERVAL_NS = 1_000_000_000L;
 
@@ -45,9 +42,9 @@ public final class ReplaySource implements AutoCloseable {
     private final ReplayBounds bounds;
     private final Waiters waiters;
     private final JournalIndex index;
+    private final IndexSchedule schedule;
     private Partition partition = Partition.WHOLE;
     private boolean isBehind = true;
-    private long indexedNs;
     private long housekeepingNs;
     private long removedClosedNs;
     private long positionSeen;
@@ -88,6 +85,7 @@ public final class ReplaySource implements AutoCloseable {
         housekeepingNs = nowNs;
         removedClosedNs = nowNs;
         writtenNs = nowNs;
+        schedule = new IndexSchedule(nowNs, journal.position());
     }
 
     /** Restricts reads to one partition's names, and returns this. Call it before the replay agent starts. */
@@ -111,8 +109,7 @@ public final class ReplaySource implements AutoCloseable {
             removedClosedNs = nowNs;
             index.stored().closeRemoved();
         }
-        if (hasReaders || isBehind || nowNs - indexedNs >= IDLE_INTERVAL_NS) {
-            indexedNs = nowNs;
+        if (hasReaders || isBehind || schedule.isDue(nowNs, positionSeen)) {
             // A member that does not lead learns of no confirmations. It has them all before it serves.
             isBehind = index.advance(bounds.isServing() ? bounds.durablePosition() : journal.position());
         }
