@@ -46,6 +46,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     private volatile UnsafeBuffer state = new UnsafeBuffer(ByteBuffer.allocateDirect(DoorbellAddress.STATE_LENGTH));
 
     private DoorbellAddress address;
+    private ServerSocketChannel listener;
     private boolean isWatchingSockets;
 
     /**
@@ -62,31 +63,41 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     }
 
     /**
-     * Lets other processes ring. Call it once, before the owner's first sleep. Files that a dead owner left are
-     * replaced.
+     * Lets other processes ring. Files that a dead owner left are replaced. A sleep in progress ends, because
+     * the armed flag moves.
      *
      * @return false if the address has a live owner, or no socket can be bound, as with a path of more than about 100
      *     bytes
      */
     public boolean listen(final DoorbellAddress at) {
-        ServerSocketChannel listener = null;
+        stopListening();
         try (DoorbellRinger probe = new DoorbellRinger(at)) {
             if (probe.connect()) {
                 return false;
             }
-            Files.deleteIfExists(at.socketFile());
-            Files.deleteIfExists(at.stateFile());
+            address = at;
+            at.delete();
             Files.write(at.stateFile(), new byte[DoorbellAddress.STATE_LENGTH], StandardOpenOption.CREATE_NEW);
             shareLikeDirectory(at.stateFile());
             state = new UnsafeBuffer(at.mapState());
+            selector.wakeup();
             listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             listener.bind(at.socket(), BACKLOG).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
             shareLikeDirectory(at.socketFile());
-            address = at;
             return true;
         } catch (final IOException | UnsupportedOperationException unusable) {
-            CloseHelper.quietClose(listener);
+            stopListening();
             return false;
+        }
+    }
+
+    /** Accepts no more ringers, and removes the files. */
+    public void stopListening() {
+        CloseHelper.quietClose(listener);
+        listener = null;
+        if (address != null) {
+            address.delete();
+            address = null;
         }
     }
 
@@ -170,10 +181,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
             return;
         }
         disarm();
-        if (address != null) {
-            CloseHelper.quietClose(() -> Files.deleteIfExists(address.socketFile()));
-            CloseHelper.quietClose(() -> Files.deleteIfExists(address.stateFile()));
-        }
+        stopListening();
         for (final SelectionKey key : selector.keys()) {
             if (!(key.channel() instanceof DatagramChannel)) {
                 CloseHelper.quietClose(key.channel());
@@ -208,8 +216,8 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         try {
             if (key.channel() instanceof SocketChannel ringer && ringer.read(drained.clear()) < 0) {
                 ringer.close();
-            } else if (key.channel() instanceof ServerSocketChannel listener) {
-                final SocketChannel ringer = listener.accept();
+            } else if (key.channel() instanceof ServerSocketChannel ready) {
+                final SocketChannel ringer = ready.accept();
                 if (ringer != null) {
                     ringer.configureBlocking(false).register(selector, SelectionKey.OP_READ);
                 }

@@ -5,9 +5,11 @@ import java.lang.invoke.VarHandle;
 import java.net.UnixDomainSocketAddress;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,6 +40,17 @@ public record DoorbellAddress(Path directory, String name) {
     /** Returns the address of the doorbell of a gateway's event loop. */
     public static DoorbellAddress ofGateway(final String aeronDirectory) {
         return new DoorbellAddress(Path.of(aeronDirectory), "gateway");
+    }
+
+    /** Returns the address of the doorbell of an IPC client that follows, by the Aeron session ID of its requests. */
+    public static DoorbellAddress ofReader(final String aeronDirectory, final int sessionId) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "reader-" + Integer.toHexString(sessionId));
+    }
+
+    /** Removes the files, as far as that is possible. */
+    public void delete() {
+        CloseHelper.quietClose(() -> Files.deleteIfExists(socketFile()));
+        CloseHelper.quietClose(() -> Files.deleteIfExists(stateFile()));
     }
 
     Path socketFile() {

@@ -1,6 +1,6 @@
 package io.fencegate.codecs.wakeup;
 
-import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WakeSignal;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -17,7 +17,7 @@ public final class ResponseWaiters {
     private volatile Waiter[] waiters = {};
     private volatile boolean isEnabled;
 
-    private record Waiter(int sessionId, ParkSignal signal) {}
+    private record Waiter(int sessionId, WakeSignal signal) {}
 
     /** Creates waiters that never sleep until {@link #enable()} is called. */
     ResponseWaiters() {}
@@ -36,6 +36,11 @@ public final class ResponseWaiters {
         }
     }
 
+    /** Returns whether the driver reports its datagrams. */
+    public boolean isEnabled() {
+        return isEnabled;
+    }
+
     boolean shouldSleep() {
         return waiting.get() > POLLING_MAX && isEnabled;
     }
@@ -44,13 +49,15 @@ public final class ResponseWaiters {
         waiting.getAndAdd(delta);
     }
 
-    synchronized void add(final int sessionId, final ParkSignal signal) {
+    /** Wakes a signal for each datagram of an Aeron session. */
+    public synchronized void add(final int sessionId, final WakeSignal signal) {
         final Waiter[] grown = Arrays.copyOf(waiters, waiters.length + 1);
         grown[waiters.length] = new Waiter(sessionId, signal);
         waiters = grown;
     }
 
-    synchronized void remove(final ParkSignal signal) {
+    /** Stops waking a signal. */
+    public synchronized void remove(final WakeSignal signal) {
         waiters =
                 Arrays.stream(waiters).filter(waiter -> waiter.signal != signal).toArray(Waiter[]::new);
     }

@@ -122,11 +122,14 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     private CallTimer timer(final IntSupplier otherWork) {
-        final IntSupplier betweenPolls = () -> {
+        return new CallTimer(betweenPolls(otherWork), config.idleStrategies().get());
+    }
+
+    private IntSupplier betweenPolls(final IntSupplier otherWork) {
+        return () -> {
             thread.onQuiescent();
             return otherWork.getAsInt();
         };
-        return new CallTimer(betweenPolls, config.idleStrategies().get());
     }
 
     private void onRenewed(final Grant renewed) {
@@ -455,7 +458,7 @@ public final class FencegateClient implements AutoCloseable {
 
     private LogCalls logCalls() {
         fetchLinks();
-        return new LogCalls(this, thread, timer(() -> link.poll() + pollGateway() + pollLeases()), config);
+        return new LogCalls(this, thread, betweenPolls(() -> link.poll() + pollGateway() + pollLeases()), config);
     }
 
     /**

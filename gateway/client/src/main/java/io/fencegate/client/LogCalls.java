@@ -2,26 +2,44 @@ package io.fencegate.client;
 
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLink;
+import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.fetch.PendingList;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import org.agrona.concurrent.IdleStrategy;
 
 /** The parts of a polling client that one reader, log or listing uses, and their blocking waits. */
 final class LogCalls {
+    /** Long enough for the next record of a writer that writes back to back. */
+    private static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
     private final FencegateClient client;
     private final ClientThread thread;
     private final CallTimer timer;
+    private final IntSupplier otherWork;
     private final long timeoutNs;
+    private final boolean maySleep;
 
-    /** The timer polls the whole client. */
+    /** Null until a follow has waited for records that wake it. */
+    private IdleStrategy sleep;
+
+    /** {@code otherWork} polls the whole client. */
     LogCalls(
-            final FencegateClient client, final ClientThread thread, final CallTimer timer, final ClientConfig config) {
+            final FencegateClient client,
+            final ClientThread thread,
+            final IntSupplier otherWork,
+            final ClientConfig config) {
         this.client = client;
         this.thread = thread;
-        this.timer = timer;
+        this.otherWork = otherWork;
+        this.timer = new CallTimer(otherWork, config.idleStrategies().get());
+        this.maySleep = config.idleStrategies() == ClientConfig.IDLE_STRATEGIES_DEFAULT;
         this.timeoutNs = config.callTimeoutNs();
     }
 
@@ -73,8 +91,24 @@ final class LogCalls {
                 throw request.unreachable();
             }
             wasWaiting = isWaiting;
-            timer.idle(0);
+            idle(isWaiting);
         }
+        if (sleep != null) {
+            sleep.reset();
+        }
+    }
+
+    private void idle(final boolean isFollowing) {
+        final FetchLinks links = client.fetchLinks();
+        if (!isFollowing || !maySleep || !links.isSignalled()) {
+            timer.idle(0);
+            return;
+        }
+        if (sleep == null) {
+            links.signal().watchSockets(true);
+            sleep = new WakeIdleStrategy(links.signal(), SPIN_NS).sleepAtMost(1);
+        }
+        sleep.idle(otherWork.getAsInt());
     }
 
     /** Runs a listing and blocks for its result. The timeout applies to each page. */

@@ -25,6 +25,7 @@ import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.replay.ReaderWakeUps;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplayBounds;
 import io.fencegate.storage.replay.ReplaySource;
@@ -214,17 +215,18 @@ public final class GatewayAgents implements AutoCloseable {
         final ReplaySource source = new ReplaySource(
                         journal, files.directory(), files.freeFloorBytes(), bounds, errors, clock.nanoTime())
                 .restrictTo(config.scope().partition());
-        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, clock);
+        final ReaderWakeUps readers = new ReaderWakeUps(config.aeronDirectory(), onBackgroundResponse);
+        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, readers, clock);
         final SpinPhase spin = new SpinPhase(READER_SPIN_NS);
         final IdleStrategy idle = config.threading().admission().get();
         final FollowerWakeUp wakeUp = new FollowerWakeUp(journal.followed()::position, bounds);
         scheduler.addWakeUp(wakeUp::check);
-        runOnDemand(agent, agent::hasWork, wakingDriver(new WorkCountIdleStrategy(workCount -> {
+        runOnDemand(agent, agent::hasWork, new WorkCountIdleStrategy(workCount -> {
             wakeUp.register();
             if (workCount > 0 || !spin.tryWait(agent.sinceRecordsSentNs())) {
                 idle.idle(workCount);
             }
-        })));
+        }));
     }
 
     private void startKeys() {

@@ -1,6 +1,7 @@
 package io.fencegate.client.fetch;
 
 import io.aeron.Aeron;
+import io.aeron.logbuffer.Header;
 import io.fencegate.client.gateway.GatewayConnection;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.session.reader.FetchCursor;
@@ -10,6 +11,7 @@ import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.grant.Verdict;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Used on the client's thread. It never blocks, and a fetch does not allocate.
  */
 final class FetchConnection implements AutoCloseable {
-    /** Two of the longest responses, at Aeron's default MTU. */
+    /** Two of the longest responses, at Aeron's default MTU. Each read has only one on its way. */
     private static final int FRAGMENT_LIMIT = 100;
 
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
@@ -26,20 +28,37 @@ final class FetchConnection implements AutoCloseable {
     private final FetchEncoder fetch = new FetchEncoder();
     private final ListResourcesEncoder list = new ListResourcesEncoder();
     private final GatewayConnection streams;
+    private final FetchAdapter adapter;
+    private final FetchSignal signal;
+    private boolean hasFollowed;
+    private boolean isSignalled;
     private int bodyLength;
     private String lossReason;
 
-    FetchConnection(final Aeron aeron, final GatewayPlace gateway, final FetchAdapter.Listener listener) {
-        final FetchAdapter adapter = new FetchAdapter(listener);
-        streams = GatewayConnection.ofReplay(
-                aeron,
-                gateway,
-                (buffer, offset, length, frame) -> {
-                    if (!isLost()) {
-                        adapter.onFragment(buffer, offset, length, frame);
-                    }
-                },
-                this::lose);
+    FetchConnection(
+            final Aeron aeron,
+            final GatewayPlace gateway,
+            final FetchAdapter.Listener listener,
+            final FetchSignal signal) {
+        this.signal = signal;
+        adapter = new FetchAdapter(listener);
+        streams = GatewayConnection.ofReplay(aeron, gateway, this::onMessage, this::lose);
+    }
+
+    /** A response that could not be handled, as on a full heap, is fetched again on a new connection. */
+    private void onMessage(final DirectBuffer buffer, final int offset, final int length, final Header frame) {
+        if (isLost()) {
+            return;
+        }
+        boolean isHandled = false;
+        try {
+            adapter.onFragment(buffer, offset, length, frame);
+            isHandled = true;
+        } finally {
+            if (!isHandled) {
+                lose("failed=response");
+            }
+        }
     }
 
     /** Receives responses, and returns the number of fragments. */
@@ -59,6 +78,10 @@ final class FetchConnection implements AutoCloseable {
     }
 
     void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
+        if (!hasFollowed && cursor.waitMs() > 0) {
+            hasFollowed = true;
+            isSignalled = signal.tryAttach(streams);
+        }
         bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
                 .recordOffset(cursor.recordOffset())
@@ -93,6 +116,11 @@ final class FetchConnection implements AutoCloseable {
         return streams.logsIn(refusal);
     }
 
+    /** Returns whether a response ends a sleep on the signal. */
+    boolean isSignalled() {
+        return isSignalled;
+    }
+
     /** The first reason is kept. */
     void lose(final String reason) {
         if (lossReason == null) {
@@ -110,6 +138,9 @@ final class FetchConnection implements AutoCloseable {
 
     @Override
     public void close() {
+        if (isSignalled) {
+            signal.detach(streams);
+        }
         streams.close();
     }
 }

@@ -47,6 +47,7 @@ public final class FetchLink implements AutoCloseable {
     private final Responses listener = new Responses();
     private final Supplier<Aeron> driver;
     private final ClientThread thread;
+    private final FetchSignal signal;
     private final GatewayPlace gateway;
     private final Backoff backoff;
     private final RetryTimer timeout;
@@ -74,10 +75,12 @@ public final class FetchLink implements AutoCloseable {
             final String channel,
             final GatewayLink.Settings settings,
             final Supplier<Aeron> driver,
-            final ClientThread thread) {
+            final ClientThread thread,
+            final FetchSignal signal) {
         final CallTimes times = settings.times();
         this.driver = driver;
         this.thread = thread;
+        this.signal = signal;
         gateway = GatewayPlace.of(channel, settings.login());
         backoff = times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         timeout = times.newRetryTimer();
@@ -227,7 +230,7 @@ public final class FetchLink implements AutoCloseable {
             if (aeron == null) {
                 return 0;
             }
-            connection = new FetchConnection(aeron, member, listener);
+            connection = new FetchConnection(aeron, member, listener, signal);
             silence.reset();
             isTimeoutStale = true;
         } catch (final AeronException | IllegalStateException driverLost) {
@@ -267,6 +270,15 @@ public final class FetchLink implements AutoCloseable {
             remove(request);
             request.onProgress();
         }
+    }
+
+    boolean hasRequests() {
+        return !requests.isEmpty();
+    }
+
+    /** Returns whether the next response will end a sleep on the signal. */
+    boolean isSignalled() {
+        return connection != null && connection.isSignalled();
     }
 
     boolean isMissed() {

@@ -10,12 +10,15 @@ import org.agrona.CloseHelper;
 
 /** A client's fetch links, one for each partition. Used on the client's thread. */
 public final class FetchLinks implements AutoCloseable {
+    private final FetchSignal signal = new FetchSignal();
     private final FetchLink[] links;
+    private final ClientThread thread;
 
     /** The channel in the settings lists the gateways of all partitions. */
     public FetchLinks(final GatewayLink.Settings settings, final Supplier<Aeron> driver, final ClientThread thread) {
+        this.thread = thread;
         links = GatewayPlace.partitions(settings.channel()).stream()
-                .map(channel -> new FetchLink(channel, settings, driver, thread))
+                .map(channel -> new FetchLink(channel, settings, driver, thread, signal))
                 .toArray(FetchLink[]::new);
     }
 
@@ -40,6 +43,16 @@ public final class FetchLinks implements AutoCloseable {
         return workCount;
     }
 
+    /** Polls outside a duty cycle of the client. */
+    public void pollAlone() {
+        final boolean isOutermost = thread.enter();
+        try {
+            poll();
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
     /** Returns whether a read or a listing waits for a gateway that is not connected. */
     public boolean isAnyMissed() {
         for (final FetchLink link : links) {
@@ -50,8 +63,26 @@ public final class FetchLinks implements AutoCloseable {
         return false;
     }
 
+    /** Returns the signal for a thread that sleeps while {@link #isSignalled()}. */
+    public FetchSignal signal() {
+        return signal;
+    }
+
+    /** Returns whether there are follows, and the next response to any request will end a sleep on the signal. */
+    public boolean isSignalled() {
+        boolean hasRequests = false;
+        for (final FetchLink link : links) {
+            if (link.hasRequests() && !link.isSignalled()) {
+                return false;
+            }
+            hasRequests |= link.hasRequests();
+        }
+        return hasRequests;
+    }
+
     @Override
     public void close() {
         CloseHelper.closeAll(links);
+        signal.close();
     }
 }

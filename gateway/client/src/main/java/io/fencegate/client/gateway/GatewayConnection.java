@@ -3,6 +3,7 @@ package io.fencegate.client.gateway;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
+import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
@@ -209,6 +210,21 @@ public final class GatewayConnection implements AutoCloseable {
         } else if (requests == null && requestsId != Aeron.NULL_VALUE) {
             aeron.asyncRemovePublication(requestsId);
         }
+    }
+
+    /** {@return the directory of the media driver} */
+    public String aeronDirectory() {
+        return aeron.context().aeronDirectoryName();
+    }
+
+    /** {@return whether the gateway is reached over shared memory} */
+    public boolean isIpc() {
+        return gateway.isIpc();
+    }
+
+    /** {@return the response stream, or null while there is none} */
+    public Image responseImage() {
+        return responses == null || responses.imageCount() == 0 ? null : responses.imageAtIndex(0);
     }
 
     /** Returns the driver of a UDP connection that has received a response; otherwise null. */

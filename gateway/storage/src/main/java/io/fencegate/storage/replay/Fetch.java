@@ -68,6 +68,9 @@ final class Fetch extends PendingRead {
         correlationId = fetch.correlationId();
         query.reset(fetch.recordOffset(), fetch.incarnation(), fetch.countMax(), fetch.waitMs() > 0)
                 .cursor(fetch.generationLast(), fetch.positionLast());
+        if (fetch.waitMs() > 0) {
+            owner.onLongPoll();
+        }
         lengthMax = fetch.lengthMax();
         omitsChunks = (fetch.flags() & FetchModes.WITHOUT_CHUNK_PAYLOADS) != 0;
         deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(fetch.waitMs());

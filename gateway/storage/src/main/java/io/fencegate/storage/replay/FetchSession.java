@@ -194,6 +194,10 @@ final class FetchSession implements ReaderProtocol {
         return true;
     }
 
+    void onLongPoll() {
+        connection.onLongPoll();
+    }
+
     void onWake(final Fetch fetch) {
         unpark(fetch);
         ready.add(fetch);

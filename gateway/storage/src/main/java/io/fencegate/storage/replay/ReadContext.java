@@ -31,16 +31,22 @@ final class ReadContext implements AutoCloseable {
     final GatewayCounters counters;
     final FetchPublisher fetchPublisher;
     final ListPublisher listPublisher;
+    final ReaderWakeUps wakeUps;
 
     /** When a client was last sent records. */
     long recordsSentNs;
 
     /** {@code readersMax} limits both the following replays and the connections for fetches. */
     ReadContext(
-            final ReplaySource source, final Barrier barrier, final GatewayCounters counters, final int readersMax) {
+            final ReplaySource source,
+            final Barrier barrier,
+            final GatewayCounters counters,
+            final ReaderWakeUps wakeUps,
+            final int readersMax) {
         this.source = source;
         this.barrier = barrier;
         this.counters = counters;
+        this.wakeUps = wakeUps;
         followingReplays = new Quota(readersMax);
         fetchConnections = new Quota(readersMax);
         fetchPublisher = new FetchPublisher(source, message);
@@ -56,5 +62,6 @@ final class ReadContext implements AutoCloseable {
         final ByteBuffer bytes = message.byteBuffer();
         message.wrap(0, 0);
         BufferUtil.free(bytes);
+        wakeUps.close();
     }
 }

@@ -1,11 +1,14 @@
 package io.fencegate.storage.replay;
 
+import io.aeron.CommonContext;
 import io.aeron.Publication;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.codecs.wakeup.DoorbellRinger;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
@@ -30,6 +33,11 @@ final class ReaderConnection {
     private final long number;
     private final ReadContext context;
     private final List<ReaderConnection> active;
+    private final boolean isIpc;
+
+    /** Null until an IPC client waits for records. */
+    private DoorbellRinger follower;
+
     private ReaderProtocol protocol;
     private boolean isActive;
     private long nowNs;
@@ -51,6 +59,7 @@ final class ReaderConnection {
         this.number = number;
         this.context = context;
         this.active = active;
+        isIpc = CommonContext.IPC_CHANNEL.equals(channel.requests().sourceIdentity());
         requests = FrameReader.of(channel.requests(), this::onFrame, () -> onRequest(request.wrap(null, 0, 0)));
     }
 
@@ -114,7 +123,33 @@ final class ReaderConnection {
         do {
             result = channel.answers().offer(context.message, 0, WireLimits.HEADER_LENGTH + bodyLength);
         } while (result == Publication.ADMIN_ACTION);
+        if (result > 0) {
+            onSent(bodyLength);
+        }
         return noteRoom(result > 0);
+    }
+
+    private void onSent(final int bodyLength) {
+        if (!isIpc) {
+            context.wakeUps.onUdpSent(channel.answers(), WireLimits.HEADER_LENGTH + bodyLength);
+            return;
+        }
+        if (follower != null) {
+            follower.ring();
+        }
+        context.wakeUps.onIpcSent(channel.answers());
+    }
+
+    /** The client has a fetch that may wait, so it may sleep. An IPC client has set up its doorbell before. */
+    void onLongPoll() {
+        if (isIpc && follower == null) {
+            follower = new DoorbellRinger(doorbell());
+            follower.connect();
+        }
+    }
+
+    private DoorbellAddress doorbell() {
+        return context.wakeUps.doorbellOf(channel.requests().sessionId());
     }
 
     private boolean noteRoom(final boolean hasRoom) {
@@ -149,6 +184,11 @@ final class ReaderConnection {
     ClientChannel close() {
         if (protocol != null) {
             protocol.close();
+        }
+        if (follower != null) {
+            follower.close();
+            // A client that was killed has left its files.
+            doorbell().delete();
         }
         return channel;
     }

@@ -57,7 +57,7 @@ public final class ReplayAgent implements Agent {
     private boolean isBusy;
 
     /**
-     * Creates the agent, which closes {@code source} when it stops.
+     * Creates the agent, which closes {@code source} and {@code wakeUps} when it stops.
      *
      * @param handover for {@link #channelsMax} clients
      */
@@ -67,6 +67,7 @@ public final class ReplayAgent implements Agent {
             final ResourceInquiry inquiry,
             final OlderRecords olderRecords,
             final GatewayCounters counters,
+            final ReaderWakeUps wakeUps,
             final NanoClock clock) {
         this.source = source;
         onFailure = source::report;
@@ -74,7 +75,7 @@ public final class ReplayAgent implements Agent {
         this.olderRecords = olderRecords;
         this.clock = clock;
         final int readersMax = (handover.channelsMax() - REPLAYS_MAX - REFUSED_CHANNELS_MAX) / 2;
-        context = new ReadContext(source, new Barrier(inquiry), counters, readersMax);
+        context = new ReadContext(source, new Barrier(inquiry), counters, wakeUps, readersMax);
         sweptNs = clock.nanoTime();
         context.recordsSentNs = sweptNs;
     }
@@ -111,6 +112,7 @@ public final class ReplayAgent implements Agent {
                 + serveActive()
                 + sweep()
                 + context.barrier.poll();
+        context.wakeUps.flush();
         isBusy = work > 0;
         publishCounts();
         return work;
@@ -153,6 +155,7 @@ public final class ReplayAgent implements Agent {
             if (served > 0) {
                 // Sessions wait for these reads, so run them after each client.
                 work += served + readOlder();
+                context.wakeUps.flush();
                 Background.rest();
             }
             if (active.get(i).tryDeactivate()) {

@@ -33,6 +33,7 @@ import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
+import io.fencegate.storage.replay.ReaderWakeUps;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplaySource;
 import io.fencegate.testsupport.Await;
@@ -213,7 +214,13 @@ class LineByHandTest {
         final ReplaySource source =
                 new ReplaySource(journal, fixture.journal(), Durability.DISK, errors::add, System.nanoTime());
         replayAgent = new ReplayAgent(
-                source, replays, inquiry, older, counters, () -> System.nanoTime() + replayTurns++ * 1_000_000L);
+                source,
+                replays,
+                inquiry,
+                older,
+                counters,
+                wakeUps(),
+                () -> System.nanoTime() + replayTurns++ * 1_000_000L);
         hello(alice);
         alice.sendOpen("orders", T1, 0);
         assertEquals("Opened", reply().name);
@@ -248,7 +255,7 @@ class LineByHandTest {
         serve(Durability.PROCESS);
         final ReplaySource source =
                 new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime());
-        replayAgent = new ReplayAgent(source, replays, inquiry, older, counters, SystemNanoClock.INSTANCE);
+        replayAgent = new ReplayAgent(source, replays, inquiry, older, counters, wakeUps(), SystemNanoClock.INSTANCE);
         try (FetchClient reader = new FetchClient(fixture.replaying(false))) {
             Await.until("a connection", () -> {
                 turn();
@@ -490,6 +497,7 @@ class LineByHandTest {
                 inquiry,
                 older,
                 counters,
+                wakeUps(),
                 () -> System.nanoTime() + replayTurns++ * 10_000_000L);
         writeWhatIsDamagedAtOnce();
         try (WireClient reader = fixture.replaying(false)) {
@@ -520,6 +528,7 @@ class LineByHandTest {
                     inquiry,
                     older,
                     counters,
+                    wakeUps(),
                     () -> System.nanoTime() + recoveryNs);
             assertEquals("ReplayEnded MALFORMED", reply(reader).brief());
         } finally {
@@ -615,5 +624,9 @@ class LineByHandTest {
         if (replayAgent != null) {
             replayAgent.doWork();
         }
+    }
+
+    private ReaderWakeUps wakeUps() {
+        return new ReaderWakeUps(fixture.config().aeronDirectory(), () -> {});
     }
 }

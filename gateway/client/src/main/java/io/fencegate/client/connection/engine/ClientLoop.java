@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
@@ -37,19 +38,14 @@ public final class ClientLoop {
     public static final String CLOSED = "the connection was closed";
     static final String DAMAGED = "the JVM ran out of memory";
 
-    private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
-
-    /** Just under the time after which an embedded driver stops relying on its client's polls. */
-    private static final long REST_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
+    /** The longest that a caller polls for its own result. */
+    static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
     private static final int COMMAND_WINDOW = 128;
 
     private static final int BACKLOG_POLLS_MAX = 32;
-    private static final int SLEEP_DIVISOR = 8;
     private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -66,6 +62,7 @@ public final class ClientLoop {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
+    private final LoopIdle idle = new LoopIdle(thread);
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
@@ -75,8 +72,6 @@ public final class ClientLoop {
     private volatile boolean isDamaged;
     private volatile boolean isReconnecting;
     private long cycledNs = System.nanoTime();
-    private volatile long activeNs = System.nanoTime();
-    private volatile long sleepMaxNs = SLEEP_MAX_NS;
     private volatile boolean isClosed;
     private volatile Throwable failure;
 
@@ -237,49 +232,64 @@ public final class ClientLoop {
     }
 
     void wake() {
-        activeNs = System.nanoTime();
-        LockSupport.unpark(thread);
+        idle.wake();
+    }
+
+    LoopIdle idle() {
+        return idle;
     }
 
     /** Polls for a result on the caller's thread. If it is slow, or enough threads poll already, the caller sleeps. */
     <T> T drive(final CompletableFuture<T> result, final LockWriter writer) {
-        if (!Thread.currentThread().isInterrupted() && pollers.tryAcquire()) {
-            try {
-                final IdleStrategy idle =
-                        Objects.requireNonNullElseGet(idleStrategies.poll(), ResponseIdleStrategy::new);
-                pollBriefly(result, writer, idle);
-                idleStrategies.offer(idle);
-            } finally {
-                pollers.release();
-            }
-        }
-        if (!result.isDone()) {
+        idle.onCallerPolled();
+        if (!pollBriefly(writer, result, CompletableFuture::isDone, DRIVE_MAX_NS)) {
             wake();
         }
         return Futures.join(result);
     }
 
-    private void pollBriefly(final CompletableFuture<?> result, final LockWriter writer, final IdleStrategy idle) {
-        idle.reset();
-        final long startNs = System.nanoTime();
-        for (long nowNs = startNs; nowNs - startNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
-            if (mutex.tryLock()) {
-                try {
-                    if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {
-                        cycle();
-                    } else {
-                        writer.poll();
-                    }
-                } catch (final Error error) {
-                    throw noteError(error);
-                } finally {
-                    mutex.unlock();
+    /**
+     * Polls on the caller's thread, unless enough threads do so already.
+     *
+     * @param isDone tested without the mutex
+     * @return whether the subject is done
+     */
+    <T> boolean pollBriefly(final Polled source, final T subject, final Predicate<T> isDone, final long maxNs) {
+        if (Thread.currentThread().isInterrupted() || !pollers.tryAcquire()) {
+            return isDone.test(subject);
+        }
+        try {
+            final IdleStrategy waiting =
+                    Objects.requireNonNullElseGet(idleStrategies.poll(), ResponseIdleStrategy::new);
+            waiting.reset();
+            final long startNs = System.nanoTime();
+            for (long nowNs = startNs; nowNs - startNs < maxNs; nowNs = System.nanoTime()) {
+                tryPoll(source, nowNs);
+                if (isDone.test(subject)) {
+                    break;
                 }
+                waiting.idle(0);
             }
-            if (result.isDone()) {
-                return;
+            idleStrategies.offer(waiting);
+        } finally {
+            pollers.release();
+        }
+        return isDone.test(subject);
+    }
+
+    private void tryPoll(final Polled source, final long nowNs) {
+        if (mutex.tryLock()) {
+            try {
+                if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {
+                    cycle();
+                } else {
+                    source.poll();
+                }
+            } catch (final Error error) {
+                throw noteError(error);
+            } finally {
+                mutex.unlock();
             }
-            idle.idle(0);
         }
     }
 
@@ -305,7 +315,7 @@ public final class ClientLoop {
             stop();
         }
         while (callbacks.supervise()) {
-            LockSupport.parkNanos(SLEEP_MAX_NS);
+            LockSupport.parkNanos(LoopIdle.SLEEP_MAX_NS);
         }
     }
 
@@ -321,7 +331,7 @@ public final class ClientLoop {
     private void serve() {
         try {
             if (!isDamaged && !source.hasFailed()) {
-                idle(locked(cycle));
+                idle.idle(locked(cycle));
                 followServers();
             } else if (Heap.pause()) {
                 discardClient();
@@ -358,7 +368,7 @@ public final class ClientLoop {
             hasProgress |= tasks.get(i).work(cycledNs);
             isResting &= tasks.get(i).isResting();
         }
-        sleepMaxNs = isResting ? REST_MAX_NS : SLEEP_MAX_NS;
+        idle.setResting(isResting);
         tasks.removeIf(Task::isDone);
         callbacks.supervise();
         // A caller that polls for itself should not have to share its core with this loop.
@@ -366,7 +376,7 @@ public final class ClientLoop {
             return false;
         }
         if (hasProgress || workCount > 0 && client.hasBacklog()) {
-            activeNs = cycledNs;
+            idle.onActivity(cycledNs);
         }
         return hasProgress || workCount > 0;
     }
@@ -380,18 +390,6 @@ public final class ClientLoop {
             workCount += last;
         }
         return workCount;
-    }
-
-    /** Sleeps in proportion to the time since the last activity. */
-    private void idle(final boolean hasWorked) {
-        // An interrupt from the host would turn every sleep into a spin.
-        Thread.interrupted();
-        final long quietNs = System.nanoTime() - activeNs;
-        if (hasWorked || quietNs < YIELD_NS) {
-            Thread.yield();
-        } else {
-            LockSupport.parkNanos(Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs));
-        }
     }
 
     private void followServers() {
@@ -416,7 +414,7 @@ public final class ClientLoop {
         if (sum(Task::outliving) > 0) {
             stopped.complete(null);
             while (sum(Task::outliving) > 0 && !isDamaged) {
-                idle(locked(cycle));
+                idle.idle(locked(cycle));
             }
             finishTasks(Task::unfinished);
         }
@@ -433,7 +431,7 @@ public final class ClientLoop {
         long progressNs = System.nanoTime();
         int left = sum(remaining);
         while (left > 0 && System.nanoTime() - progressNs < CLOSE_TIMEOUT_NS) {
-            idle(locked(cycle));
+            idle.idle(locked(cycle));
             final int before = left;
             left = sum(remaining);
             progressNs = left < before ? System.nanoTime() : progressNs;

@@ -37,7 +37,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>A write that times out stays in the window and is still retried, so later writes never overtake it.
  */
-public final class LockWriter {
+public final class LockWriter implements Polled {
     static final int WRITES_MAX = 256;
     static final int PAYLOADS_LENGTH_MAX = 128 << 10;
 
@@ -323,7 +323,8 @@ public final class LockWriter {
     }
 
     /** Runs a duty cycle for this writer alone, on the thread of a caller. */
-    void poll() {
+    @Override
+    public void poll() {
         if (isClosed() || loop.isDamaged()) {
             return;
         }

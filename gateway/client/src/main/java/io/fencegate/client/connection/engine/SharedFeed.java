@@ -18,11 +18,22 @@ import java.util.function.BooleanSupplier;
 public final class SharedFeed implements RecordFeed {
     private static final long PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** While records come this often, the consumer's thread polls for the next one, which saves two hand-offs. */
+    private static final long LINGER_NS = TimeUnit.MICROSECONDS.toNanos(300);
+
     private final ClientLoop loop;
     private final SharedReads owner;
     private final CursorRequest request;
     private final FetchCursor cursor;
     private final Runnable delivery = this::deliver;
+    private final Runnable lingering = this::linger;
+    private final Polled connection;
+
+    /** Mirrors {@link #isReady()} for a thread that polls. */
+    private volatile boolean hasNews;
+
+    private volatile boolean isPolled;
+    private long deliveredNs = System.nanoTime() - LINGER_NS;
     private Runnable consumer;
     private Thread waiter;
     private boolean isScheduled;
@@ -34,6 +45,7 @@ public final class SharedFeed implements RecordFeed {
         this.owner = owner;
         this.request = request;
         this.cursor = request.cursor();
+        connection = owner::poll;
         request.observe(this::onChange);
     }
 
@@ -64,8 +76,23 @@ public final class SharedFeed implements RecordFeed {
 
     @Override
     public RecordQueue take() {
-        await(this::isReady);
+        if (!pollBriefly(ClientLoop.DRIVE_MAX_NS) || Thread.currentThread().isInterrupted()) {
+            await(this::isReady);
+        }
         return poll();
+    }
+
+    /** Returns whether there is something to take. */
+    private boolean pollBriefly(final long maxNs) {
+        if (hasNews) {
+            return true;
+        }
+        isPolled = true;
+        try {
+            return loop.pollBriefly(connection, this, feed -> feed.hasNews, maxNs);
+        } finally {
+            isPolled = false;
+        }
     }
 
     private void await(final BooleanSupplier condition) {
@@ -106,7 +133,9 @@ public final class SharedFeed implements RecordFeed {
         if (loop.isDamaged()) {
             request.detach();
         }
-        return request.takeReady();
+        final RecordQueue records = request.takeReady();
+        hasNews = isReady();
+        return records;
     }
 
     private void checkFailure() {
@@ -149,7 +178,8 @@ public final class SharedFeed implements RecordFeed {
     }
 
     private void onChange() {
-        if (waiter != null || isReady()) {
+        hasNews = isReady();
+        if (waiter != null || hasNews && !isPolled) {
             owner.onRecords();
             LockSupport.unpark(waiter);
         }
@@ -165,8 +195,25 @@ public final class SharedFeed implements RecordFeed {
 
     private void deliver() {
         do {
+            final boolean isFrequent = System.nanoTime() - deliveredNs < LINGER_NS;
             Callbacks.runGuarded(consumer);
+            deliveredNs = System.nanoTime();
+            if (isFrequent) {
+                Callbacks.runGuarded(lingering);
+            }
         } while (loop.locked(this, SharedFeed::staysScheduled));
+    }
+
+    private void linger() {
+        loop.idle().setFollowerPolling(true);
+        try {
+            pollBriefly(LINGER_NS);
+        } finally {
+            loop.idle().setFollowerPolling(false);
+            if (!hasNews) {
+                loop.idle().interruptSleep();
+            }
+        }
     }
 
     private boolean staysScheduled() {

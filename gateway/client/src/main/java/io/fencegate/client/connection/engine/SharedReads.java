@@ -23,6 +23,7 @@ public final class SharedReads implements Task {
     private final ClientLoop loop;
     private boolean isDetached;
     private boolean hasProgress;
+    private boolean isSignalled;
 
     public SharedReads(final ClientLoop loop) {
         this.loop = loop;
@@ -86,9 +87,16 @@ public final class SharedReads implements Task {
         feeds.remove(feed);
     }
 
-    /** Keeps the loop awake for the records that are likely to follow. */
+    /** Receives responses and sends the fetches that are due. */
+    void poll() {
+        if (!isDetached && !loop.isDamaged() && !loop.isClosed()) {
+            loop.client().fetchLinks().pollAlone();
+        }
+    }
+
+    /** Keeps the loop awake for the records that are likely to follow, unless they will wake it. */
     void onRecords() {
-        hasProgress = true;
+        hasProgress |= !isSignalled;
     }
 
     @Override
@@ -104,6 +112,10 @@ public final class SharedReads implements Task {
                 listings.remove(i).pages.detach();
             }
         }
+        final FetchLinks links =
+                isDetached || feeds.isEmpty() ? null : loop.client().fetchLinks();
+        isSignalled = links != null && links.isSignalled();
+        loop.idle().setSignal(isSignalled ? links.signal() : null);
         final boolean hadProgress = hasProgress;
         hasProgress = false;
         return hadProgress;
@@ -131,6 +143,7 @@ public final class SharedReads implements Task {
     @Override
     public void onClientGone(final String reason) {
         isDetached = true;
+        loop.idle().setSignal(null);
         feeds.forEach(feed -> feed.request().detach());
         listings.forEach(listing -> listing.pages.detach());
     }

@@ -1,0 +1,120 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.fetch.FetchSignal;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * How a connection's background thread waits between duty cycles. It sleeps in proportion to the time since the last
+ * activity, because most responses wake nobody. Those to follows do, so they do not count as activity.
+ *
+ * <p>One thread idles; any thread may call the other methods.
+ */
+final class LoopIdle {
+    static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** Just under the time after which an embedded driver stops relying on its client's polls. */
+    private static final long REST_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
+
+    private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long SIGNAL_SLEEP_MIN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int SLEEP_DIVISOR = 8;
+
+    private final Thread thread;
+    private volatile long activeNs = System.nanoTime();
+    private volatile long sleepMaxNs = SLEEP_MAX_NS;
+
+    /** Null unless responses to follows trigger it. */
+    private volatile FetchSignal signal;
+
+    /** The signal that was armed before the last duty cycle, or null. */
+    private volatile FetchSignal armed;
+
+    private volatile boolean hasCallerPolled;
+    private volatile boolean isFollowerPolling;
+
+    LoopIdle(final Thread thread) {
+        this.thread = thread;
+    }
+
+    /** Sets whether nobody waits for the loop, so that it may sleep longer. */
+    void setResting(final boolean isResting) {
+        sleepMaxNs = isResting ? REST_MAX_NS : SLEEP_MAX_NS;
+    }
+
+    void setSignal(final FetchSignal fetchSignal) {
+        signal = fetchSignal;
+    }
+
+    void onActivity(final long nowNs) {
+        activeNs = nowNs;
+    }
+
+    /** A caller takes its own datagrams from the sockets, and they should not wake the loop. */
+    void onCallerPolled() {
+        if (!hasCallerPolled) {
+            hasCallerPolled = true;
+        }
+    }
+
+    /** While a follower's thread polls for its records, they need not wake the loop. */
+    void setFollowerPolling(final boolean isPolling) {
+        isFollowerPolling = isPolling;
+    }
+
+    /** Ends a sleep, and keeps the next ones short. */
+    void wake() {
+        activeNs = System.nanoTime();
+        interruptSleep();
+    }
+
+    void interruptSleep() {
+        LockSupport.unpark(thread);
+        final FetchSignal sleepingOn = armed;
+        if (sleepingOn != null) {
+            sleepingOn.wake();
+        }
+    }
+
+    void idle(final boolean hasWorked) {
+        // An interrupt from the host would turn every sleep into a spin.
+        Thread.interrupted();
+        final long quietNs = System.nanoTime() - activeNs;
+        final long sleepNs = Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs);
+        final FetchSignal current = signal;
+        if (current != null && sleepNs >= SIGNAL_SLEEP_MIN_NS && !isFollowerPolling) {
+            sleepOn(current, hasWorked, sleepNs);
+            return;
+        }
+        disarm();
+        if (hasWorked || quietNs < YIELD_NS) {
+            Thread.yield();
+        } else {
+            LockSupport.parkNanos(sleepNs);
+        }
+    }
+
+    /** A duty cycle must come between arming and sleeping, so the first call only arms. */
+    private void sleepOn(final FetchSignal current, final boolean hasWorked, final long sleepNs) {
+        if (armed != current) {
+            disarm();
+            current.arm();
+            armed = current;
+        } else if (!hasWorked) {
+            final boolean isShared = hasCallerPolled;
+            hasCallerPolled = false;
+            current.watchSockets(!isShared);
+            if (current.await(TimeUnit.NANOSECONDS.toMillis(isShared ? SIGNAL_SLEEP_MIN_NS : sleepNs))) {
+                disarm();
+            }
+        }
+    }
+
+    private void disarm() {
+        final FetchSignal sleepingOn = armed;
+        if (sleepingOn != null) {
+            armed = null;
+            sleepingOn.disarm();
+        }
+    }
+}

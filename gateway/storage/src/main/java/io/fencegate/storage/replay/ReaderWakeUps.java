@@ -1,0 +1,78 @@
+package io.fencegate.storage.replay;
+
+import io.aeron.ExclusivePublication;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.codecs.wakeup.DoorbellRinger;
+import io.fencegate.codecs.wakeup.LocalDriver;
+
+/**
+ * Gets the replay agent's responses to their readers without waiting for a timer, and with few thread hand-offs. A
+ * media driver in this process is run on the calling thread. For IPC, the driver is woken only to raise a limit.
+ *
+ * <p>The replay agent's thread; does not allocate per response.
+ */
+public final class ReaderWakeUps implements AutoCloseable {
+    /** The driver is woken when only one part in this many of a term may still be written. */
+    private static final int LOW_WINDOW_SHARE = 4;
+
+    /** Another thread's duty cycle takes a few microseconds. */
+    private static final int FLUSH_ATTEMPTS_MAX = 200;
+
+    private final String aeronDirectory;
+    private final Runnable wakeDriver;
+    private final LocalDriver localDriver;
+    private final DoorbellRinger conductor;
+    private int datagramsDue;
+
+    /** {@code wakeDriver} wakes the thread that runs the media driver. */
+    public ReaderWakeUps(final String aeronDirectory, final Runnable wakeDriver) {
+        this.aeronDirectory = aeronDirectory;
+        this.wakeDriver = wakeDriver;
+        localDriver = LocalDriver.find(aeronDirectory).orElse(null);
+        conductor = new DoorbellRinger(DoorbellAddress.ofConductor(aeronDirectory));
+        conductor.connect();
+    }
+
+    /** Returns where an IPC client that follows may have a doorbell. */
+    DoorbellAddress doorbellOf(final int sessionId) {
+        return DoorbellAddress.ofReader(aeronDirectory, sessionId);
+    }
+
+    void onIpcSent(final ExclusivePublication responses) {
+        if (responses.availableWindow() < responses.termBufferLength() / LOW_WINDOW_SHARE) {
+            onBackPressure();
+        }
+    }
+
+    void onUdpSent(final ExclusivePublication responses, final int length) {
+        datagramsDue += 1 + length / responses.maxPayloadLength();
+    }
+
+    void onBackPressure() {
+        conductor.ring();
+        wakeDriver.run();
+    }
+
+    /** Sends the datagrams of a duty cycle. The driver sends one for each connection in each of its own. */
+    void flush() {
+        if (datagramsDue > 1 || datagramsDue == 1 && !tryFlush()) {
+            wakeDriver.run();
+        }
+        datagramsDue = 0;
+    }
+
+    private boolean tryFlush() {
+        for (int i = 0; i < FLUSH_ATTEMPTS_MAX && localDriver != null; i++) {
+            if (localDriver.tryFlush()) {
+                return true;
+            }
+            Thread.onSpinWait();
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        conductor.close();
+    }
+}
