@@ -161,8 +161,10 @@
     <sbe:message name="ListResources" id="18" description="Requests a page of the resources, in name order; on the replay streams">
         <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
         <field name="countMax" id="2" type="int32" description="Most entries"/>
-        <data name="prefix" id="3" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
-        <data name="after" id="4" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
+        <field name="partitionIndex" id="3" type="uint16" description="The partition that the client takes this gateway for, from 0"/>
+        <field name="partitionCount" id="4" type="uint16" description="The partitions that the client lists, 1 to 1,024"/>
+        <data name="prefix" id="5" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
+        <data name="after" id="6" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
     </sbe:message>
 
     <!-- gateway to client -->

@@ -76,6 +76,8 @@ final class OffsetMessages {
                         .wrapAndApplyHeader(buffer, 0, header)
                         .correlationId(0x1102030405060708L)
                         .countMax(0x120B0C0D)
+                        .partitionIndex(0x130E)
+                        .partitionCount(0x140E)
                         .prefix("orders/")
                         .after("orders/é")
                         .encodedLength());

@@ -10,6 +10,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -96,10 +97,17 @@ final class FetchConnection implements AutoCloseable {
                 .encodedLength();
     }
 
-    void encodeList(final long correlationId, final byte[] prefix, final byte[] after, final int countMax) {
+    void encodeList(
+            final long correlationId,
+            final Partition partition,
+            final byte[] prefix,
+            final byte[] after,
+            final int countMax) {
         bodyLength = list.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
                 .countMax(countMax)
+                .partitionIndex(partition.index())
+                .partitionCount(partition.count())
                 .putPrefix(prefix, 0, prefix.length)
                 .putAfter(after, 0, after.length)
                 .encodedLength();

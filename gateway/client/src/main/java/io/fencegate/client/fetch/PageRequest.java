@@ -1,6 +1,7 @@
 package io.fencegate.client.fetch;
 
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.List;
 /** Collects one partition's part of a listing, in as many pages as it takes. Used on the client's thread. */
 final class PageRequest extends LinkRequest {
     private final List<ResourceInfo> entries = new ArrayList<>();
-    private final int partition;
+    private final Partition partition;
     private final byte[] prefix;
     private final int limit;
     private byte[] after;
@@ -18,7 +19,7 @@ final class PageRequest extends LinkRequest {
     private boolean isComplete;
     private Verdict failure;
 
-    PageRequest(final int partition, final String prefix, final String after, final int limit) {
+    PageRequest(final Partition partition, final String prefix, final String after, final int limit) {
         this.partition = partition;
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
         this.after = after.getBytes(StandardCharsets.UTF_8);
@@ -48,7 +49,7 @@ final class PageRequest extends LinkRequest {
         return isComplete || !page.isEmpty();
     }
 
-    int partition() {
+    Partition partition() {
         return partition;
     }
 
@@ -67,7 +68,7 @@ final class PageRequest extends LinkRequest {
 
     @Override
     boolean encode(final FetchConnection connection, final long correlationId) {
-        connection.encodeList(correlationId, prefix, after, limit - entries.size());
+        connection.encodeList(correlationId, partition, prefix, after, limit - entries.size());
         return false;
     }
 

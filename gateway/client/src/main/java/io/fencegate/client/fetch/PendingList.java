@@ -3,6 +3,7 @@ package io.fencegate.client.fetch;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.ResourceName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -50,10 +51,10 @@ public final class PendingList {
     public void attach(final FetchLinks links) {
         if (partitions.isEmpty()) {
             partitions = IntStream.range(0, links.count())
-                    .mapToObj(index -> new PageRequest(index, prefix, after, limit))
+                    .mapToObj(index -> new PageRequest(new Partition(index, links.count()), prefix, after, limit))
                     .toList();
         }
-        partitions.forEach(request -> links.get(request.partition()).add(request));
+        partitions.forEach(request -> links.get(request.partition().index()).add(request));
     }
 
     public void detach() {
@@ -91,7 +92,7 @@ public final class PendingList {
         final String late = partitions.stream()
                 .filter(request -> !request.isEnded())
                 .findFirst()
-                .map(request -> " partition=" + request.partition() + request.outage())
+                .map(request -> " partition=" + request.partition().index() + request.outage())
                 .orElse("");
         return NotReachableException.ofGateway("unreachable=gateway during=list" + late, null);
     }

@@ -11,6 +11,7 @@ import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ResourcesDecoder;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ final class FetchClient implements AutoCloseable {
     private final FragmentAssembler assembler =
             new FragmentAssembler((buffer, offset, length, header) -> responses.add(decode(buffer, offset, length)));
     private long correlationId;
+
+    /** What a list takes the gateway for. */
+    Partition partition = Partition.WHOLE;
 
     FetchClient(final WireClient wire) {
         this.wire = wire;
@@ -75,6 +79,8 @@ final class FetchClient implements AutoCloseable {
                         .wrapAndApplyHeader(wire.message(), 0, new MessageHeaderEncoder())
                         .correlationId(++correlationId)
                         .countMax(countMax)
+                        .partitionIndex(partition.index())
+                        .partitionCount(partition.count())
                         .prefix(prefix)
                         .after(after)
                         .encodedLength());
