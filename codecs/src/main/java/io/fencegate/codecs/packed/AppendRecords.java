@@ -2,6 +2,7 @@ package io.fencegate.codecs.packed;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.fencegate.codecs.WireLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -18,8 +19,10 @@ public final class AppendRecords extends PackedList {
     /** Length of an entry without its payload, in bytes. */
     public static final int HEAD_LENGTH = 8;
 
+    /** Length of the entries of the longest batch, in bytes. */
+    public static final int LENGTH_MAX = WireLimits.BATCH_LENGTH_MAX + WireLimits.BATCH_COUNT_MAX * HEAD_LENGTH;
+
     private static final int PAYLOAD_CRC = 0;
-    private static final int PAYLOAD_LENGTH = 4;
 
     public AppendRecords() {
         super(HEAD_LENGTH);
@@ -53,8 +56,6 @@ public final class AppendRecords extends PackedList {
             final int offset,
             final int length) {
         target.putInt(at + PAYLOAD_CRC, payloadCrc, LITTLE_ENDIAN);
-        target.putInt(at + PAYLOAD_LENGTH, length, LITTLE_ENDIAN);
-        target.putBytes(at + HEAD_LENGTH, payload, offset, length);
-        return at + HEAD_LENGTH + length;
+        return putBody(target, at + HEAD_LENGTH, payload, offset, length);
     }
 }

@@ -1,10 +1,7 @@
 package io.fencegate.codecs.packed;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import io.fencegate.codecs.WireLimits;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 /**
  * The records of a {@code Fetched}, at consecutive offsets.
@@ -36,7 +33,6 @@ public final class FetchedRecords extends PackedList {
     private static final int BATCH_COUNT = 42;
     private static final int FLAGS = 44;
     private static final int PAYLOAD_CRC = 45;
-    private static final int PAYLOAD_LENGTH = 49;
 
     public FetchedRecords() {
         super(HEAD_LENGTH);
@@ -97,66 +93,51 @@ public final class FetchedRecords extends PackedList {
     }
 
     /** Writes one entry: {@link #wrap}, every field, and last {@link #payload}. A reusable flyweight. */
-    public static final class Encoder {
-        private MutableDirectBuffer buffer;
-        private int entry;
-
-        public Encoder wrap(final MutableDirectBuffer buffer, final int offset) {
-            this.buffer = buffer;
-            entry = offset;
+    public static final class Encoder extends EntryEncoder<Encoder> {
+        @Override
+        Encoder self() {
             return this;
         }
 
         public Encoder token(final long value) {
-            buffer.putLong(entry + TOKEN, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(TOKEN, value);
         }
 
         public Encoder sequence(final long value) {
-            buffer.putLong(entry + SEQUENCE, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(SEQUENCE, value);
         }
 
         public Encoder generation(final long value) {
-            buffer.putLong(entry + GENERATION, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(GENERATION, value);
         }
 
         public Encoder position(final long value) {
-            buffer.putLong(entry + POSITION, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(POSITION, value);
         }
 
         public Encoder timestampNs(final long value) {
-            buffer.putLong(entry + TIMESTAMP_NS, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(TIMESTAMP_NS, value);
         }
 
         public Encoder batchIndex(final int value) {
-            buffer.putShort(entry + BATCH_INDEX, (short) value, LITTLE_ENDIAN);
-            return this;
+            return putShort(BATCH_INDEX, value);
         }
 
         public Encoder batchCount(final int value) {
-            buffer.putShort(entry + BATCH_COUNT, (short) value, LITTLE_ENDIAN);
-            return this;
+            return putShort(BATCH_COUNT, value);
         }
 
         public Encoder flags(final int value) {
-            buffer.putByte(entry + FLAGS, (byte) value);
-            return this;
+            return putByte(FLAGS, value);
         }
 
         public Encoder payloadCrc(final int value) {
-            buffer.putInt(entry + PAYLOAD_CRC, value, LITTLE_ENDIAN);
-            return this;
+            return putInt(PAYLOAD_CRC, value);
         }
 
         /** Completes the entry, and returns the offset after it. */
         public int payload(final DirectBuffer source, final int offset, final int length) {
-            buffer.putInt(entry + PAYLOAD_LENGTH, length, LITTLE_ENDIAN);
-            buffer.putBytes(entry + HEAD_LENGTH, source, offset, length);
-            return entry + HEAD_LENGTH + length;
+            return putBody(HEAD_LENGTH, source, offset, length);
         }
     }
 }

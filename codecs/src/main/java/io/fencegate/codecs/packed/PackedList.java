@@ -3,6 +3,7 @@ package io.fencegate.codecs.packed;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * Iterates over entries that follow each other without padding. An entry is a fixed head, whose last four bytes are
@@ -80,6 +81,18 @@ public abstract class PackedList {
     /** Returns the sum of the lengths of all bodies, in bytes. */
     public final int bodiesLength() {
         return bodiesLength;
+    }
+
+    /** Writes a body at {@code at} and its length before it, and returns the offset after the body. */
+    static int putBody(
+            final MutableDirectBuffer target,
+            final int at,
+            final DirectBuffer source,
+            final int offset,
+            final int length) {
+        target.putInt(at - Integer.BYTES, length, LITTLE_ENDIAN);
+        target.putBytes(at, source, offset, length);
+        return at + length;
     }
 
     abstract boolean isBodyLength(int length);

@@ -1,10 +1,7 @@
 package io.fencegate.codecs.packed;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import io.fencegate.codecs.WireLimits;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 /**
  * The entries of a {@code Resources}.
@@ -30,7 +27,6 @@ public final class ResourceEntries extends PackedList {
     private static final int FENCE_TOKEN = 24;
     private static final int TIMESTAMP_NS = 32;
     private static final int IS_KEPT = 40;
-    private static final int NAME_LENGTH = 41;
 
     public ResourceEntries() {
         super(HEAD_LENGTH);
@@ -77,51 +73,39 @@ public final class ResourceEntries extends PackedList {
     }
 
     /** Writes one entry: {@link #wrap}, every field, and last {@link #name}. A reusable flyweight. */
-    public static final class Encoder {
-        private MutableDirectBuffer buffer;
-        private int entry;
-
-        public Encoder wrap(final MutableDirectBuffer buffer, final int offset) {
-            this.buffer = buffer;
-            entry = offset;
+    public static final class Encoder extends EntryEncoder<Encoder> {
+        @Override
+        Encoder self() {
             return this;
         }
 
         public Encoder offsetFirst(final long value) {
-            buffer.putLong(entry + OFFSET_FIRST, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(OFFSET_FIRST, value);
         }
 
         public Encoder offsetNext(final long value) {
-            buffer.putLong(entry + OFFSET_NEXT, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(OFFSET_NEXT, value);
         }
 
         public Encoder bytes(final long value) {
-            buffer.putLong(entry + BYTES, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(BYTES, value);
         }
 
         public Encoder fenceToken(final long value) {
-            buffer.putLong(entry + FENCE_TOKEN, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(FENCE_TOKEN, value);
         }
 
         public Encoder timestampNs(final long value) {
-            buffer.putLong(entry + TIMESTAMP_NS, value, LITTLE_ENDIAN);
-            return this;
+            return putLong(TIMESTAMP_NS, value);
         }
 
         public Encoder isKept(final boolean value) {
-            buffer.putByte(entry + IS_KEPT, (byte) (value ? 1 : 0));
-            return this;
+            return putByte(IS_KEPT, value ? 1 : 0);
         }
 
         /** Completes the entry, and returns the offset after it. */
         public int name(final DirectBuffer source, final int offset, final int length) {
-            buffer.putInt(entry + NAME_LENGTH, length, LITTLE_ENDIAN);
-            buffer.putBytes(entry + HEAD_LENGTH, source, offset, length);
-            return entry + HEAD_LENGTH + length;
+            return putBody(HEAD_LENGTH, source, offset, length);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.fencegate.storage.flow;
 
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionState;
@@ -14,9 +13,6 @@ final class StagingBuffer {
 
     /** Another session may take the buffer this long after the first part, even if parts still trickle in. */
     static final long HOLD_MAX_NS = TimeUnit.SECONDS.toNanos(5);
-
-    private static final int CAPACITY =
-            WireLimits.BATCH_LENGTH_MAX + WireLimits.BATCH_COUNT_MAX * AppendRecords.HEAD_LENGTH;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final AppendRecords records = new AppendRecords();
@@ -40,7 +36,7 @@ final class StagingBuffer {
     /** Gives the buffer to a session. A previous holder loses its parts. */
     void take(final Session session, final long nowNs) {
         if (buffer.capacity() == 0) {
-            buffer.wrap(new byte[CAPACITY]);
+            buffer.wrap(new byte[AppendRecords.LENGTH_MAX]);
         }
         holder = session;
         length = 0;

@@ -96,8 +96,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result writeAccepted(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + WriteAcceptedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (!tryClaim(WriteAcceptedEncoder.BLOCK_LENGTH)) {
             return Result.BLOCKED;
         }
         writeAccepted
@@ -191,8 +190,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result openedWithOffsets(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenedWithOffsetsEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (!tryClaim(OpenedWithOffsetsEncoder.BLOCK_LENGTH)) {
             return Result.BLOCKED;
         }
         openedWithOffsets
@@ -212,8 +210,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result trimmed(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + TrimmedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (!tryClaim(TrimmedEncoder.BLOCK_LENGTH)) {
             return Result.BLOCKED;
         }
         trimmed.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
@@ -227,8 +224,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result opened(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (!tryClaim(OpenedEncoder.BLOCK_LENGTH)) {
             return Result.BLOCKED;
         }
         opened.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
@@ -246,8 +242,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result welcome(final Session session, final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + WelcomeEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (!tryClaim(WelcomeEncoder.BLOCK_LENGTH)) {
             return Result.BLOCKED;
         }
         welcome.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
@@ -260,5 +255,9 @@ final class ResponsePublisher implements Outlet {
                 .protocolVersion(session.protocolVersion());
         claim.commit();
         return Result.SENT;
+    }
+
+    private boolean tryClaim(final int blockLength) {
+        return target.publication().tryClaim(WireLimits.HEADER_LENGTH + blockLength, claim) >= 0;
     }
 }

@@ -19,9 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A reused batch allocates only to grow. Not thread-safe.
  */
 public final class Batch implements Request {
-    private static final int PACKED_LENGTH_MAX =
-            WireLimits.BATCH_LENGTH_MAX + WireLimits.BATCH_COUNT_MAX * AppendRecords.HEAD_LENGTH;
-
     private final PayloadCrc payloadCrc = new PayloadCrc();
     private final UnsafeBuffer packed = new UnsafeBuffer(ArrayUtil.EMPTY_BYTE_ARRAY);
     private long offsetExpected = WireLimits.NO_OFFSET;
@@ -112,7 +109,7 @@ public final class Batch implements Request {
 
     private void reserve(final int capacity) {
         if (capacity > packed.capacity()) {
-            final int doubled = Math.min(2 * packed.capacity(), PACKED_LENGTH_MAX);
+            final int doubled = Math.min(2 * packed.capacity(), AppendRecords.LENGTH_MAX);
             packed.wrap(Arrays.copyOf(packed.byteArray(), Math.max(capacity, doubled)));
         }
     }
