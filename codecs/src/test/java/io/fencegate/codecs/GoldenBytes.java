@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -22,6 +23,9 @@ import org.agrona.DirectBuffer;
  * file. Whoever changes them on purpose changes the file, and says so in the changelog.
  */
 final class GoldenBytes {
+    /** The payload of every golden message that has one. */
+    static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
+
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message\\s+name=\"(\\w+)\"");
 
     private final Properties golden = new Properties();

@@ -1,5 +1,6 @@
 package io.fencegate.codecs;
 
+import static io.fencegate.codecs.GoldenBytes.PAYLOAD;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** The format of journal and fence log does not change by accident: what is on disk stays readable. */
 class JournalGoldenTest {
-    private static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] MAGIC = "FENCELOG".getBytes(StandardCharsets.US_ASCII);
     private static final Map<String, MessageWriter> MESSAGES = messages();
     private static final Set<String> UNCHANGED =

@@ -1,5 +1,7 @@
 package io.fencegate.codecs;
 
+import static io.fencegate.codecs.GoldenBytes.PAYLOAD;
+
 import io.fencegate.codecs.wire.AppendEncoder;
 import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.FetchedEncoder;
@@ -10,13 +12,10 @@ import io.fencegate.codecs.wire.ResourcesEncoder;
 import io.fencegate.codecs.wire.TrimEncoder;
 import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.UseOffsetsEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The messages for offsets, batches, trims, fetches and lists, with fixed values. */
 final class OffsetMessages {
-    private static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
-
     private OffsetMessages() {}
 
     static void addTo(final Map<String, MessageWriter> messages) {

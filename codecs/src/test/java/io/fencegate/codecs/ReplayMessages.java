@@ -1,18 +1,17 @@
 package io.fencegate.codecs;
 
+import static io.fencegate.codecs.GoldenBytes.PAYLOAD;
+
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
 import io.fencegate.codecs.wire.ReplayOffsetEncoder;
 import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The messages of a replay, with fixed values. */
 final class ReplayMessages {
-    private static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
-
     private ReplayMessages() {}
 
     static void addTo(final Map<String, MessageWriter> messages) {

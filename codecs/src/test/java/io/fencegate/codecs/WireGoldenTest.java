@@ -1,5 +1,6 @@
 package io.fencegate.codecs;
 
+import static io.fencegate.codecs.GoldenBytes.PAYLOAD;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,7 +63,6 @@ import org.junit.jupiter.api.Test;
 
 /** The wire format does not change by accident. */
 class WireGoldenTest {
-    private static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final Map<String, MessageWriter> MESSAGES = messages();
 
     private final GoldenBytes golden = new GoldenBytes("wire.properties");

@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.verification.TestForm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,12 +77,7 @@ class ReplicationModelTest {
 
     @Test
     void everyRuleThatTheModelCanLeaveOutIsTried() throws IOException {
-        final Set<String> named = Pattern.compile("Broken = \"([^\"]*)\"")
-                .matcher(Files.readString(Tlc.MODULES.resolve(MODULE + ".tla")))
-                .results()
-                .map(match -> match.group(1))
-                .collect(Collectors.toSet());
-        assertEquals(named, RULES.stream().map(Rule::name).collect(Collectors.toSet()));
+        assertEquals(Tlc.rulesOf(MODULE), RULES.stream().map(Rule::name).collect(Collectors.toSet()));
     }
 
     private TlcResult check(final String configuration) throws IOException, InterruptedException {

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tlc2.TLC;
 
@@ -150,5 +153,14 @@ final class Tlc {
             throw new IllegalStateException(
                     "no place of TLC on the class path: " + unreadable.getMessage(), unreadable);
         }
+    }
+
+    /** Returns the names of the rules that a module can leave out, by its constant {@code Broken}. */
+    static Set<String> rulesOf(final String module) throws IOException {
+        return Pattern.compile("Broken = \"([^\"]*)\"")
+                .matcher(Files.readString(MODULES.resolve(module + ".tla")))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
     }
 }
