@@ -10,7 +10,7 @@ import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.HolderIdentity;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** {@code fencegate leases}: lists the current leases and their holders. */
 @Command(
@@ -27,12 +27,8 @@ import picocli.CommandLine.Parameters;
 public final class LeasesCommand extends ClientCommand {
     private static final String ROW = "%-32s  %-16s  %-28s  %11s  %7s  %-12s  %s";
 
-    @Parameters(
-            paramLabel = "PREFIX",
-            arity = "0..1",
-            defaultValue = "",
-            description = "Include only resources whose names start with PREFIX.")
-    private String prefix;
+    @Mixin
+    private PrefixArgument prefix;
 
     public LeasesCommand(final Terminal terminal) {
         super(terminal, Target.SEQUENCER);
@@ -40,9 +36,7 @@ public final class LeasesCommand extends ClientCommand {
 
     @Override
     protected void prepare() {
-        if (!prefix.isEmpty()) {
-            requireName(prefix);
-        }
+        prefix.check(terminal());
     }
 
     @Override
@@ -52,7 +46,7 @@ public final class LeasesCommand extends ClientCommand {
                     .print(String.format(
                             ROW, "RESOURCE", "HOLDER", "TOKEN", "REMAINING", "WAITERS", "PRINCIPAL", "LABEL"));
         }
-        for (final HeldLease lease : client.leases(prefix)) {
+        for (final HeldLease lease : client.leases(prefix.text())) {
             final HolderIdentity identity = lease.identity();
             final JsonObject json = Formats.putToken(new JsonObject().put("resource", lease.resource()), lease.token())
                     .put("clientId", Formats.clientId(lease.holder()))

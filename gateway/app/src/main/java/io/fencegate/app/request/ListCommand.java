@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code fencegate list}: lists the resources that have records. */
 @Command(
@@ -33,12 +33,8 @@ import picocli.CommandLine.Parameters;
 public final class ListCommand extends ClientCommand {
     private static final String ROW = "%-32s  %10s  %10s  %12s  %-4s  %-28s  %s";
 
-    @Parameters(
-            paramLabel = "PREFIX",
-            arity = "0..1",
-            defaultValue = "",
-            description = "Include only resources whose names start with PREFIX.")
-    private String prefix;
+    @Mixin
+    private PrefixArgument prefix;
 
     @Option(names = "--after", paramLabel = "NAME", description = "Start after NAME, the last of the previous page.")
     private String after = "";
@@ -52,9 +48,7 @@ public final class ListCommand extends ClientCommand {
 
     @Override
     protected void prepare() {
-        if (!prefix.isEmpty()) {
-            requireName(prefix);
-        }
+        prefix.check(terminal());
         if (!after.isEmpty()) {
             requireName(after);
         }
@@ -65,7 +59,7 @@ public final class ListCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        final List<ResourceInfo> resources = client.list(prefix, after, limit);
+        final List<ResourceInfo> resources = client.list(prefix.text(), after, limit);
         progress().close();
         if (!json()) {
             terminal().print(String.format(ROW, "RESOURCE", "FIRST", "NEXT", "BYTES", "KEPT", "FENCE", "LAST WRITE"));

@@ -21,7 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** {@code fencegate watch}: prints lease events as they happen. */
 @Command(
@@ -45,12 +45,8 @@ import picocli.CommandLine.Parameters;
 public final class WatchCommand extends ClientCommand implements WatchListener {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    @Parameters(
-            paramLabel = "PREFIX",
-            arity = "0..1",
-            defaultValue = "",
-            description = "Include only resources whose names start with PREFIX.")
-    private String prefix;
+    @Mixin
+    private PrefixArgument prefix;
 
     private Progress interruption;
     private LeaseVerdict refused;
@@ -62,15 +58,13 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
 
     @Override
     protected void prepare() {
-        if (!prefix.isEmpty()) {
-            requireName(prefix);
-        }
+        prefix.check(terminal());
     }
 
     @Override
     protected int execute(final FencegateClient client) {
         final ShutdownSignal shutdown = ShutdownSignal.install();
-        final LeaseWatch watch = client.watch(prefix, this);
+        final LeaseWatch watch = client.watch(prefix.text(), this);
         try {
             final long deadlineNs = System.nanoTime() + timeoutNs();
             while (!shutdown.isRequested() && refused == null) {
@@ -81,7 +75,7 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
                     throw client.loginRefusal();
                 }
                 if (!hasWatched && deadlineNs - System.nanoTime() < 0) {
-                    throw unreachable("unreachable=sequencer prefix=" + prefix);
+                    throw unreachable("unreachable=sequencer prefix=" + prefix.text());
                 }
             }
         } catch (final OutputClosedException closed) {
@@ -92,7 +86,7 @@ public final class WatchCommand extends ClientCommand implements WatchListener {
             shutdown.close();
         }
         if (refused != null) {
-            throw new LeaseRefusedException(refused, prefix, 0);
+            throw new LeaseRefusedException(refused, prefix.text(), 0);
         }
         return ExitCode.DONE.code();
     }
