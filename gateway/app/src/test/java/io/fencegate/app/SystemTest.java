@@ -127,6 +127,20 @@ class SystemTest {
     }
 
     @Test
+    void aListThatItsLimitShortensSaysSo() {
+        for (final String name : List.of("paged/a", "paged/b")) {
+            call("x\n", "write", name, "--ticket", acquired(name));
+        }
+        final InProcess first = call("", "list", "paged/", "--limit", "1", "--json");
+        assertEquals(1, first.out().lines().count(), first.out());
+        assertTrue(first.err().contains("more resources follow; continue with --after paged/a"), first.err());
+
+        final InProcess all = call("", "list", "paged/", "--limit", "2", "--json");
+        assertEquals(2, all.out().lines().count(), all.out());
+        assertFalse(all.err().contains("more resources"), all.err());
+    }
+
+    @Test
     void aReadFromAnOffsetIsCompleteOrNamesTheFirstOffset() throws Exception {
         final String ticket = acquired("offsets/a");
         final InProcess empty = call("", "read", "offsets/a", "--from-offset", "0");

@@ -59,12 +59,19 @@ public final class ListCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        final List<ResourceInfo> resources = client.list(prefix.text(), after, limit);
+        // One more shows whether the limit hides any.
+        final List<ResourceInfo> resources =
+                client.list(prefix.text(), after, (int) Math.min(limit + 1L, Integer.MAX_VALUE));
         progress().close();
         if (!json()) {
             terminal().print(String.format(ROW, "RESOURCE", "FIRST", "NEXT", "BYTES", "KEPT", "FENCE", "LAST WRITE"));
         }
-        resources.forEach(this::print);
+        resources.stream().limit(limit).forEach(this::print);
+        if (resources.size() > limit) {
+            terminal()
+                    .printNotice("the list ends at --limit " + limit + ", but more resources follow; continue with"
+                            + " --after " + resources.get(limit - 1).name());
+        }
         return ExitCode.DONE.code();
     }
 
@@ -76,10 +83,10 @@ public final class ListCommand extends ClientCommand {
                 .put("nextOffset", resource.nextOffset())
                 .put("bytes", resource.bytes())
                 .put("kept", resource.isKept())
-                .putExact("fenceToken", resource.fenceToken())
-                .put("lastWrite", lastWrite.toString());
+                .putExact("fenceToken", resource.fenceToken());
+        final boolean isTimeKnown = resource.lastWriteNs() != 0;
         print(
-                json,
+                isTimeKnown ? json.put("lastWrite", lastWrite.toString()) : json,
                 String.format(
                         ROW,
                         resource.name(),
@@ -88,6 +95,6 @@ public final class ListCommand extends ClientCommand {
                         resource.bytes(),
                         resource.isKept() ? "yes" : "no",
                         Formats.token(resource.fenceToken()),
-                        lastWrite.truncatedTo(ChronoUnit.SECONDS)));
+                        isTimeKnown ? lastWrite.truncatedTo(ChronoUnit.SECONDS) : "unknown"));
     }
 }

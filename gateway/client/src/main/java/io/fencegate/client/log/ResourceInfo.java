@@ -8,7 +8,8 @@ package io.fencegate.client.log;
  * @param nextOffset the offset that the next record gets
  * @param bytes the length of the payloads from the first offset on
  * @param fenceToken the highest token that has opened the resource
- * @param lastWriteNs the gateway's wall-clock time of the last write, in nanoseconds since the Unix epoch
+ * @param lastWriteNs the gateway's wall-clock time of the last write, in nanoseconds since the Unix epoch; 0 if
+ *     that record cannot be read
  * @param isKept whether retention leaves the records that its holder has not trimmed
  */
 public record ResourceInfo(
