@@ -7,10 +7,12 @@ import io.fencegate.core.grant.Token;
  *
  * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code read} waits
  * for the outcome. With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last
- * sequence is at least {@link #sequence()}, and otherwise never will be.
+ * sequence is at least {@link #sequence()}, and otherwise never will be. A log ends its tenure; after the next
+ * take-over, its state reflects the write if it was accepted.
  */
 public final class WriteUnansweredException extends NotReachableException {
     private static final long serialVersionUID = 1L;
+    private static final String PROBLEM = "A write received no response and may have been accepted";
 
     /** The first sequence without a response. */
     private final long sequence;
@@ -85,7 +87,7 @@ public final class WriteUnansweredException extends NotReachableException {
             final String extraDetails,
             final Throwable cause) {
         super(
-                new Explanation("A write received no response and may have been accepted", advice),
+                new Explanation(PROBLEM, advice),
                 "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
                         + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : "") + extraDetails,
                 cause);
@@ -131,6 +133,25 @@ public final class WriteUnansweredException extends NotReachableException {
                 sequenceLast,
                 extraDetails,
                 null);
+    }
+
+    /**
+     * Gives the timeout of a log's write the advice that fits a log, whose tenure it has ended.
+     *
+     * @param unanswered the exception of the lock or the writer
+     * @return an exception with the same details and cause
+     */
+    public static WriteUnansweredException ofLog(final WriteUnansweredException unanswered) {
+        return new WriteUnansweredException(
+                "The tenure has ended. Take the log over again, and repeat the call only if the state then lacks"
+                        + " its effect.",
+                unanswered);
+    }
+
+    private WriteUnansweredException(final String advice, final WriteUnansweredException other) {
+        super(new Explanation(PROBLEM, advice), other.details(), other.getCause());
+        this.sequence = other.sequence;
+        this.sequenceLast = other.sequenceLast;
     }
 
     /** {@return the first sequence without a response} */

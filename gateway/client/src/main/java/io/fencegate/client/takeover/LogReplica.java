@@ -6,6 +6,7 @@ import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
+import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
@@ -250,6 +251,7 @@ public final class LogReplica {
             if (!isHarmless(thrown)) {
                 stepDown(holder);
             }
+            throwIfUnanswered(thrown);
             throw thrown;
         }
         final int count = payloads.size();
@@ -274,6 +276,13 @@ public final class LogReplica {
                 stopFollowing();
                 stepDown(holder);
             }
+        }
+    }
+
+    /** The writer's own advice on a timeout does not apply, because the tenure has ended. */
+    private static void throwIfUnanswered(final Throwable thrown) {
+        if (thrown instanceof WriteUnansweredException unanswered) {
+            throw WriteUnansweredException.ofLog(unanswered);
         }
     }
 
@@ -303,6 +312,7 @@ public final class LogReplica {
             }
         } catch (final RuntimeException | Error thrown) {
             recoverFrom(thrown, holder);
+            throwIfUnanswered(thrown);
             throw thrown;
         }
         if (unsaved instanceof IOException io) {

@@ -11,6 +11,7 @@ import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StateFailedException;
+import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.session.reader.ModelResource;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The faults of a take-over that need exact timing, against a resource that is a list. */
 class LogReplicaTest {
@@ -46,6 +48,28 @@ class LogReplicaTest {
 
         holder.replica.poll();
         assertEquals(List.of("a", "b", "c"), holder.entries);
+    }
+
+    @Test
+    void aTimeoutAdvisesToTakeOverAgain() {
+        final WriteUnansweredException ofLock = WriteUnansweredException.ofHeldLock("r", 1, 2, 3, " members=none");
+        final Writer appending = holder.takeOver();
+        appending.afterAppend = ofLock;
+        assertAdvisesTakeOver(ofLock, () -> holder.append(appending, "a", "b"));
+        assertFalse(holder.replica.isHeldBy(appending));
+
+        final Writer saving = holder.takeOver();
+        saving.afterAppend = ofLock;
+        assertAdvisesTakeOver(ofLock, () -> holder.replica.snapshot(saving));
+        assertFalse(holder.replica.isHeldBy(saving));
+    }
+
+    private static void assertAdvisesTakeOver(final WriteUnansweredException ofWriter, final Executable call) {
+        final WriteUnansweredException thrown = assertThrows(WriteUnansweredException.class, call);
+        assertTrue(thrown.getMessage().contains("Take the log over again"), thrown.getMessage());
+        assertFalse(thrown.getMessage().contains("it is retried"), thrown.getMessage());
+        assertEquals(ofWriter.details(), thrown.details());
+        assertEquals(List.of(2L, 3L), List.of(thrown.sequence(), thrown.sequenceLast()));
     }
 
     @Test
@@ -311,7 +335,11 @@ class LogReplicaTest {
         }
 
         @Override
-        public void flushChunks() {}
+        public void flushChunks() {
+            if (afterAppend != null) {
+                throw afterAppend;
+            }
+        }
 
         @Override
         public Written lastChunk() {

@@ -428,7 +428,9 @@ public final class LockWriter implements Polled {
         if (write != null) {
             final FencegateException failure = unansweredOldest();
             if (timedOut == 0) {
-                loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, failure.getMessage());
+                // Without the advice, which depends on whether the lock belongs to a log.
+                final String warning = "A write under a lock has timed out: " + failure.details();
+                loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, warning);
             }
             complete(write, null, failure);
         }
