@@ -59,17 +59,11 @@ final class ClientErrors {
             return inDoubt(doubt);
         }
         if (failure instanceof WriteUnansweredException noResponse) {
-            return new CommandException(
-                    ExitCode.NOT_REACHABLE,
-                    (noResponse.sequenceLast() > noResponse.sequence()
-                                    ? "writes were sent but got no response, so some or all may have"
-                                            + " been accepted: "
-                                    : "a write was sent but got no response, so it may have" + " been accepted: ")
-                            + detailsOf(noResponse) + "; fencegate read shows the last accepted record",
-                    new JsonObject()
-                            .put("inDoubt", true)
-                            .put("sequence", noResponse.sequence())
-                            .put("sequenceLast", noResponse.sequenceLast()));
+            return unanswered(
+                    noResponse.sequenceLast() > noResponse.sequence()
+                            ? "writes were sent but got no response, so some or all may have been accepted"
+                            : "a write was sent but got no response, so it may have been accepted",
+                    noResponse);
         }
         if (failure instanceof NotReachableException) {
             return unreachable(detailsOf(failure), directory);
@@ -88,6 +82,22 @@ final class ClientErrors {
                     "if it was restored, check what it has lost and run the command again; otherwise " + VERIFY);
         }
         return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
+    }
+
+    /** Like {@link #of}, for the timeout of an atomic batch. */
+    static CommandException ofBatch(final WriteUnansweredException noResponse) {
+        return unanswered(
+                "a batch was sent but got no response, so either all of its records or none were accepted", noResponse);
+    }
+
+    private static CommandException unanswered(final String problem, final WriteUnansweredException noResponse) {
+        return new CommandException(
+                ExitCode.NOT_REACHABLE,
+                problem + ": " + detailsOf(noResponse) + "; fencegate read shows the last accepted record",
+                new JsonObject()
+                        .put("inDoubt", true)
+                        .put("sequence", noResponse.sequence())
+                        .put("sequenceLast", noResponse.sequenceLast()));
     }
 
     /** Adds general advice, unless the details are full sentences, which have their own. */

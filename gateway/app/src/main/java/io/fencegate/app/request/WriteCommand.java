@@ -8,6 +8,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
+import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
@@ -179,11 +180,16 @@ public final class WriteCommand extends ClientCommand {
     }
 
     private void writeBatch(final FencedWriter writer, final ReceiptPrinter receipts) {
-        if (!batch.isEmpty()) {
+        if (batch.isEmpty()) {
+            return;
+        }
+        try {
             final List<Receipt> all =
                     isConditional() ? writer.writeAtomicIfNext(ifNext, batch) : writer.writeAtomic(batch);
             all.forEach(receipts);
             receipts.flush();
+        } catch (final WriteUnansweredException noResponse) {
+            throw ClientErrors.ofBatch(noResponse);
         }
     }
 
