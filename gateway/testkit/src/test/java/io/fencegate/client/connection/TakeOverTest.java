@@ -39,9 +39,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -266,15 +265,19 @@ class TakeOverTest {
         final Duration minute = Duration.ofMinutes(1);
         final List<PendingLease> acquires = new ArrayList<>();
         final String chunk = "x".repeat(33_000);
-        // It saves until the sequencer's response is received, and too slowly to fill the writer's window.
+        final FencegateClient observer = FencegateClient.connect(kit.clientConfig());
+        // It saves until the sequencer's response is received. A full window would also make the client poll.
         final LogState slow = LogState.ofText(
                 text -> {},
-                () -> Stream.generate(() -> chunk).limit(1_000).takeWhile(text -> {
-                    LockSupport.parkNanos(10_000_000);
-                    return !acquires.get(0).isDone();
-                }),
+                () -> IntStream.range(0, 1_000)
+                        .takeWhile(saved -> {
+                            awaitResponses(observer, saved);
+                            return !acquires.get(0).isDone();
+                        })
+                        .mapToObj(saved -> chunk),
                 () -> {});
-        try (FencegateClient client = FencegateClient.connect(kit.clientConfig());
+        try (observer;
+                FencegateClient client = FencegateClient.connect(kit.clientConfig());
                 PolledLog log = client.log("slow", slow);
                 FencedWriter writer =
                         client.open(client.acquire("slow", minute, minute).grant())) {
@@ -290,6 +293,12 @@ class TakeOverTest {
             log.takeOver(writer);
             assertTrue(log.isHolder());
         }
+    }
+
+    /** Waits until the gateway has all chunks so far, and the sequencer has granted the lease that was requested. */
+    private static void awaitResponses(final FencegateClient observer, final int chunks) {
+        Await.until(() -> observer.list("slow", "", 1).get(0).nextOffset() > chunks);
+        Await.until(() -> chunks == 0 || !observer.leases("slow/other").isEmpty());
     }
 
     /** A list of texts, whose snapshot can be made long. */
