@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.fencegate.codecs.FetchModes;
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.storage.FenceLimits;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -45,6 +48,46 @@ class BatchWireTest {
     @AfterEach
     void stop() {
         fixture.close();
+    }
+
+    @Test
+    void aFetchCanLeaveOutThePayloadsOfChunksButNotTheirOffsets() {
+        try (WireClient alice = withOffsets(ALICE);
+                FetchClient reader = new FetchClient(fixture.replaying(false))) {
+            alice.open("orders", T1);
+            alice.write(0, T1, 1, "a");
+            appendChunk(alice, 2, RecordFlags.CHUNK_FIRST, "s");
+            appendChunk(alice, 3, RecordFlags.CHUNK_LAST, "t");
+            alice.write(0, T1, 4, "b");
+            assertEquals("FOUND 0..4 at 0 [a, s, t, b]", reader.fetch("orders", 0));
+            assertEquals("FOUND 0..4 at 0 [a, , , b]", fetchWithoutChunks(reader, 0));
+            assertEquals("FOUND 0..4 at 2 [, b]", fetchWithoutChunks(reader, 2));
+        }
+    }
+
+    @Test
+    void aFetchThatLeavesOutChunksStillReadsABoundedAmount() {
+        try (WireClient alice = withOffsets(ALICE);
+                FetchClient reader = new FetchClient(fixture.replaying(false))) {
+            alice.open("orders", T1);
+            for (int sequence = 1; sequence <= 17; sequence++) {
+                appendChunk(alice, sequence, RecordFlags.NONE, "x".repeat(LONGEST));
+            }
+            alice.write(0, T1, 18, "after");
+            assertEquals("FOUND 0..18 at 0 " + Collections.nCopies(16, ""), fetchWithoutChunks(reader, 0));
+            assertEquals("FOUND 0..18 at 16 [, after]", fetchWithoutChunks(reader, 16));
+        }
+    }
+
+    private static void appendChunk(final WireClient client, final long sequence, final int flags, final String text) {
+        client.recordFlags = RecordFlags.CHUNK | flags;
+        client.sendAppend(0, T1, sequence, sequence - 1, List.of(text.getBytes(StandardCharsets.UTF_8)));
+        assertEquals("WriteAccepted ACCEPTED", client.reply().brief());
+    }
+
+    private static String fetchWithoutChunks(final FetchClient reader, final long offset) {
+        final int flags = FetchModes.LINEARIZABLE | FetchModes.WITHOUT_CHUNK_PAYLOADS;
+        return reader.fetch("orders", offset, fetch -> fetch.flags((short) flags)).text();
     }
 
     @Test

@@ -49,6 +49,9 @@ final class WireClient implements AutoCloseable {
     private long correlationId;
     private int lengthLast;
 
+    /** The flags of the records that are appended next. */
+    int recordFlags;
+
     WireClient(
             final Aeron aeron,
             final String requestsChannel,
@@ -183,7 +186,7 @@ final class WireClient implements AutoCloseable {
                 .handle(handle)
                 .length(payloads.stream().mapToInt(payload -> payload.length).sum())
                 .count(payloads.size())
-                .flags((short) 0);
+                .flags((short) recordFlags);
         int index = 0;
         while (index < payloads.size()) {
             append.index(index);
