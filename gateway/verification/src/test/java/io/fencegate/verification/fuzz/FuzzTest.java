@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.client.fetch.FetchResponseFuzz;
 import io.fencegate.client.gateway.AnswerFuzz;
 import io.fencegate.client.gateway.LoginAnswerFuzz;
 import io.fencegate.client.replay.ReplayAnswerFuzz;
@@ -12,6 +13,7 @@ import io.fencegate.cluster.membership.MemberStatusFuzz;
 import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.line.BatchFuzz;
 import io.fencegate.storage.line.RequestFuzz;
+import io.fencegate.storage.replay.FetchRequestFuzz;
 import io.fencegate.storage.replay.ReplayRequestFuzz;
 import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
@@ -53,6 +55,8 @@ class FuzzTest {
             Map.entry(ScramFuzz.class, ScramFuzz::fuzzerTestOneInput),
             Map.entry(ReplayRequestFuzz.class, ReplayRequestFuzz::fuzzerTestOneInput),
             Map.entry(ReplayAnswerFuzz.class, ReplayAnswerFuzz::fuzzerTestOneInput),
+            Map.entry(FetchRequestFuzz.class, FetchRequestFuzz::fuzzerTestOneInput),
+            Map.entry(FetchResponseFuzz.class, FetchResponseFuzz::fuzzerTestOneInput),
             Map.entry(CommandFuzz.class, CommandFuzz::fuzzerTestOneInput),
             Map.entry(EventFuzz.class, EventFuzz::fuzzerTestOneInput),
             Map.entry(IngressFuzz.class, IngressFuzz::fuzzerTestOneInput),
