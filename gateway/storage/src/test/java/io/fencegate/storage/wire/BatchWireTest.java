@@ -87,7 +87,8 @@ class BatchWireTest {
 
     private static String fetchWithoutChunks(final FetchClient reader, final long offset) {
         final int flags = FetchModes.LINEARIZABLE | FetchModes.WITHOUT_CHUNK_PAYLOADS;
-        return reader.fetch("orders", offset, fetch -> fetch.flags((short) flags)).text();
+        return reader.fetch("orders", offset, fetch -> fetch.flags((short) flags))
+                .text();
     }
 
     @Test

@@ -54,8 +54,8 @@ public final class FetchRequestFuzz {
             return;
         }
         // A refusal takes a second attempt, after a barrier.
-        final boolean isEncoded = read.respond(0) == PendingRead.Outcome.ENCODED
-                || read.respond(0) == PendingRead.Outcome.ENCODED;
+        final boolean isEncoded =
+                read.respond(0) == PendingRead.Outcome.ENCODED || read.respond(0) == PendingRead.Outcome.ENCODED;
         if (!isEncoded || !(isList ? isAllowedPage(read.responseLength) : isFetched(read.responseLength))) {
             throw new AssertionError("isEncoded=" + isEncoded + " responseLength=" + read.responseLength);
         }
