@@ -93,7 +93,7 @@ public final class FetchRequestFuzz {
         while (!source.isReadable() || source.index().position() < journal.position()) {
             source.doWork(0, true);
         }
-        final ReadContext context = new ReadContext(source, new Barrier(new ResourceInquiry()), null, 1);
+        final ReadContext context = new ReadContext(source, new Barrier(new ResourceInquiry()), null, null, 1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             CloseHelper.closeAll(source, journal);
             IoUtil.delete(directory.toFile(), true);
