@@ -177,7 +177,7 @@ public final class ReplicatedLog implements AutoCloseable {
      * Applies every record that was acknowledged before the call, so that a {@link #query} after it is linearizable.
      *
      * @throws InterruptedException if the thread is interrupted
-     * @throws NotReachableException if the gateway does not respond in time
+     * @throws NotReachableException if the gateway does not respond in time, or snapshots come faster than they load
      */
     public void catchUp() throws InterruptedException {
         updateInterruptibly(replica::catchUp);
@@ -190,7 +190,7 @@ public final class ReplicatedLog implements AutoCloseable {
      * @param <T> the type of the result
      * @param reader reads the state, on the calling thread
      * @return the reader's result
-     * @throws NotReachableException if an outage has interrupted the load of a snapshot, until it is loaded
+     * @throws NotReachableException if an outage or newer snapshots have interrupted a load, until one is complete
      */
     public <T> T query(final Supplier<T> reader) {
         Objects.requireNonNull(reader, "reader");

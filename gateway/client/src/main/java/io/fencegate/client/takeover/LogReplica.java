@@ -16,6 +16,7 @@ import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.codecs.RecordFlags;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Verdict;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -36,6 +37,9 @@ public final class LogReplica {
     /** The position while records are applied, so that an error in the middle leaves no state that passes for whole. */
     private static final LogPosition INCOMPLETE = LogPosition.at(Offsets.FIRST);
 
+    /** A call gives up after starting this many loads, because a holder may take snapshots faster than they load. */
+    static final int LOADS_MAX = 8;
+
     private final String resource;
     private final LogState state;
     private final LogSource source;
@@ -47,6 +51,11 @@ public final class LogReplica {
     private LogWriter writer;
     private RuntimeException failure;
     private boolean isInState;
+    private int loadsInCall;
+
+    /** Whether a call has given up after {@link #LOADS_MAX} loads, and none has succeeded since. */
+    private boolean isOutpaced;
+
     private volatile boolean isCancelled;
 
     public LogReplica(final String resource, final LogState state, final LogSource source) {
@@ -89,6 +98,7 @@ public final class LogReplica {
             if (records == null) {
                 return 0;
             }
+            loadsInCall = 0;
             applyAll(records, following);
         } catch (final NotReachableException duringLoad) {
             restartFollowing();
@@ -106,6 +116,7 @@ public final class LogReplica {
     public long catchUp() {
         checkUsable();
         final LogPosition before = position;
+        loadsInCall = 0;
         try (RecordFeed feed = start(position, false)) {
             for (RecordQueue records = take(feed); records != null; records = take(feed)) {
                 applyAll(records, feed);
@@ -159,6 +170,7 @@ public final class LogReplica {
         RecordQueue records = first;
         SnapshotInput input;
         do {
+            countLoad();
             final long offset = records.offset();
             input = new SnapshotInput(records, () -> take(feed));
             isInState = true;
@@ -173,7 +185,28 @@ public final class LogReplica {
             }
             records = input.finish();
         } while (input.isBroken());
+        isOutpaced = false;
         return records;
+    }
+
+    private void countLoad() {
+        if (++loadsInCall <= LOADS_MAX) {
+            return;
+        }
+        final NotReachableException outpaced = outpaced();
+        if (!isOutpaced) {
+            isOutpaced = true;
+            System.getLogger("io.fencegate.client").log(System.Logger.Level.WARNING, outpaced.getMessage());
+        }
+        throw outpaced;
+    }
+
+    private NotReachableException outpaced() {
+        return new NotReachableException(
+                "The holder takes snapshots faster than this standby loads them: resource="
+                        + NameText.printable(resource)
+                        + ". The standby keeps trying, and can still take over. Take snapshots less often.",
+                null);
     }
 
     /**
@@ -371,7 +404,9 @@ public final class LogReplica {
         checkUsable();
         follow();
         if (position.offset() < 0) {
-            throw NotReachableException.ofGateway("unreachable=gateway during=snapshot resource=" + resource, null);
+            throw isOutpaced
+                    ? outpaced()
+                    : NotReachableException.ofGateway("unreachable=gateway during=snapshot resource=" + resource, null);
         }
     }
 

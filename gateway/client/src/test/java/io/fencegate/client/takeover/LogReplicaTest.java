@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.error.HistoryChangedException;
+import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults of a take-over that need exact timing, against a resource that is a list. */
 class LogReplicaTest {
@@ -86,6 +89,55 @@ class LogReplicaTest {
         standby.replica.catchUp();
         assertEquals(List.of("a", "b", "c", "d"), standby.entries);
         assertEquals(resource.records.size(), standby.replica.nextOffset());
+    }
+
+    /** A load is either interrupted by the next trim, or complete and outdated by it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStandbyThatSnapshotsOutpaceSaysSoAndCanStillTakeOver(final boolean isLoadComplete) {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a", "b", "c");
+        final long first = holder.replica.snapshot(writer);
+        resource.countMax = isLoadComplete ? resource.records.size() - (int) first : 1;
+        holder.append(writer, "d");
+        standby.onApply = entry -> {
+            assertTrue(resource.records.size() < 1000, "the call never ends");
+            if (entry.equals("a")) {
+                final long offset = holder.replica.snapshot(writer);
+                resource.countMax = isLoadComplete ? resource.records.size() - (int) offset : 1;
+                holder.append(writer, "d");
+            }
+        };
+        assertOutpaced(standby.replica::catchUp);
+        assertOutpaced(standby.replica::checkReadable);
+
+        standby.onApply = entry -> {};
+        standby.takeOver();
+        assertEquals(holder.entries, standby.entries);
+    }
+
+    private static void assertOutpaced(final Runnable call) {
+        final String message =
+                assertThrows(NotReachableException.class, call::run).getMessage();
+        assertTrue(message.contains("takes snapshots faster"), message);
+    }
+
+    @Test
+    void aFailoverToAMemberThatHadRemovedRecordsBeforeTheMarkNeverYieldsAPartialState() {
+        resource.append("a");
+        resource.append("b");
+        holder.append(holder.takeOver(), "c");
+        standby.replica.catchUp();
+        resource.offsetFirst = 1;
+
+        final Node cold = new Node();
+        assertThrows(HistoryTrimmedException.class, cold::takeOver);
+        assertEquals(List.of(), cold.entries);
+
+        standby.takeOver();
+        final Node later = new Node();
+        later.takeOver();
+        assertEquals(List.of("a", "b", "c"), later.entries, "the hot standby has stored what was missing");
     }
 
     @Test
