@@ -146,6 +146,12 @@ class AppendAndTrimTest implements Tally {
         final List<AppendRequest> wrongParts = List.of(
                 part(batch, 2, "c"),
                 part(batch(0, 2, ANY, 3, 3), 1, "b"),
+                part(batch(1, 1, ANY, 3, 3), 1, "b"),
+                part(batch(0, 1, ANY, 3, 3).target(0, T2, 1, ANY), 1, "b"),
+                part(batch(0, 1, 0, 3, 3), 1, "b"),
+                part(batch(0, 1, ANY, 4, 3), 1, "b"),
+                part(batch(0, 1, ANY, 3, 4), 1, "b"),
+                part(batch(0, 1, ANY, 3, 3).content(3, 3, RecordFlags.CHUNK), 1, "b"),
                 part(batch, 1, "bcd"),
                 part(batch, 1, "b", ""),
                 part(batch(0, 1, ANY, 3, Integer.MIN_VALUE), 0, "b"));
