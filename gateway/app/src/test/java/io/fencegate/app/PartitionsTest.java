@@ -60,6 +60,7 @@ class PartitionsTest {
                         assertWrongPartition(() -> wrong.open(grant));
                         assertWrongPartition(() -> wrong.read(OF_FIRST));
                         assertWrongPartition(() -> wrong.read(OF_FIRST, 0).readAll(record -> {}));
+                        assertWrongPartition(() -> wrong.list(""));
                         assertWrongPartition(() -> replay.readAll(record -> {}));
                     }
                 }

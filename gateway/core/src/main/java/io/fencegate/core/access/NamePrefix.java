@@ -33,6 +33,12 @@ public final class NamePrefix {
         return length >= bytes.length && Utf8.commonPrefixLength(bytes, name, offset, bytes.length) == bytes.length;
     }
 
+    /** Returns whether a name can start both with this prefix and with another. Does not allocate. */
+    public boolean overlaps(final DirectBuffer other, final int offset, final int length) {
+        final int shorter = Math.min(length, bytes.length);
+        return Utf8.commonPrefixLength(bytes, other, offset, shorter) == shorter;
+    }
+
     /** Returns whether this prefix matches every name. */
     public boolean isEmpty() {
         return bytes.length == 0;

@@ -77,6 +77,8 @@ final class FetchSession implements ReaderProtocol {
         read.refusal = isAdmitted ? null : Verdict.OVERLOADED;
         if (isAdmitted && read instanceof Fetch fetch) {
             read.refusal = source.refusalOf(connection.session(), fetch.name());
+        } else if (isAdmitted && read instanceof ListRequest list) {
+            read.refusal = list.refusalAt(source.partition());
         }
         ready.add(read);
     }

@@ -3,6 +3,8 @@ package io.fencegate.storage.replay;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.ListResourcesDecoder;
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One {@code ListResources}, from its arrival to its response. The replay agent's thread. */
@@ -12,6 +14,8 @@ final class ListRequest extends PendingRead {
     private final ListPublisher publisher;
     private final NamePrefix allowed;
     private int countMax;
+    private int partitionIndex;
+    private int partitionCount;
 
     private ListRequest(final ReadContext context, final NamePrefix allowed) {
         super(context.newReadPoint());
@@ -32,8 +36,19 @@ final class ListRequest extends PendingRead {
                 .wrap(request.buffer(), request.blockOffset(), request.blockLength(), request.version());
         list.correlationId = decoder.correlationId();
         list.countMax = decoder.countMax();
+        list.partitionIndex = decoder.partitionIndex();
+        list.partitionCount = decoder.partitionCount();
         list.readPoint.require(ReadPoint.Freshness.ACKNOWLEDGED);
         return list.countMax < 0 ? null : list;
+    }
+
+    /** Returns why the result would pass for a complete one although it is not, or null. */
+    Verdict refusalAt(final Partition own) {
+        if (!allowed.overlaps(prefix, 0, prefix.capacity())) {
+            return Verdict.NOT_ALLOWED;
+        }
+        final boolean isExpected = own.index() == partitionIndex && own.count() == partitionCount;
+        return isExpected || own.count() == 1 ? null : Verdict.WRONG_PARTITION;
     }
 
     @Override

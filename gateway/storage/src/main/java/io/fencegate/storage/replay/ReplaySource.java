@@ -139,6 +139,10 @@ public final class ReplaySource implements AutoCloseable {
         }
     }
 
+    Partition partition() {
+        return partition;
+    }
+
     JournalIndex index() {
         return index;
     }

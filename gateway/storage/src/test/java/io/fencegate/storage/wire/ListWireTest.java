@@ -4,6 +4,8 @@ import static io.fencegate.storage.wire.WireFixture.ALICE;
 import static io.fencegate.storage.wire.WireFixture.T1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.grant.Partition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +55,32 @@ class ListWireTest {
             assertEquals("FOUND [orders/2 0..1 1B]", bob.list("", "orders/1", 10));
             assertEquals("FOUND [orders/2 0..1 1B]", bob.list("orders/2", "", 10));
             assertEquals("FOUND []", bob.list("", "orders/2", 10));
+            assertEquals("NOT_ALLOWED []", bob.list("bills/", "", 10));
+            assertEquals("NOT_ALLOWED []", bob.list("orders0", "", 10));
             assertEquals("NOT_ALLOWED 0..0", bob.fetch("orders", 0));
+        }
+    }
+
+    @Test
+    void aPartitionRefusesAClientThatTakesItForAnother() {
+        fixture.scope = new GatewayScope(GatewayScope.DEFAULT.issuer(), new Partition(0, 2));
+        fixture.launch();
+        try (FetchClient reader = new FetchClient(fixture.replaying(false))) {
+            for (final Partition wrong : List.of(Partition.WHOLE, new Partition(1, 2), new Partition(0, 3))) {
+                reader.partition = wrong;
+                assertEquals("WRONG_PARTITION []", reader.list("", "", 10), wrong.toString());
+            }
+            reader.partition = new Partition(0, 2);
+            assertEquals("FOUND []", reader.list("", "", 10));
+        }
+    }
+
+    @Test
+    void anUnpartitionedGatewayListsForAnyPartitionAsItServesAnyName() {
+        fixture.launch();
+        try (FetchClient reader = new FetchClient(fixture.replaying(false))) {
+            reader.partition = new Partition(1, 2);
+            assertEquals("FOUND []", reader.list("", "", 10));
         }
     }
 
