@@ -3,8 +3,8 @@ package io.fencegate.client;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLink;
+import io.fencegate.client.fetch.StartOffsets;
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import java.util.function.Consumer;
 
@@ -33,7 +33,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     private void open(final String resource, final FetchCursor.Snapshots snapshots) {
-        request = new CursorRequest(resource, LogPosition.at(start), isFollowing, snapshots);
+        request = new CursorRequest(resource, StartOffsets.positionOf(start), isFollowing, snapshots);
         view = new RecordView(request.cursor().records());
         link = calls.start(request);
     }
@@ -139,7 +139,7 @@ public final class LogReader implements AutoCloseable {
 
     /** {@return the offset from which to continue; the given constant until the gateway has resolved it} */
     public long nextOffset() {
-        return request.cursor().offsetToDeliver();
+        return StartOffsets.toApi(request.cursor().offsetToDeliver());
     }
 
     /**

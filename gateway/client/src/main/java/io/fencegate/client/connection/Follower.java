@@ -4,9 +4,9 @@ import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.connection.engine.SharedFeed;
 import io.fencegate.client.connection.engine.SharedReads;
 import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.fetch.StartOffsets;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.LogRecords;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +33,7 @@ public final class Follower implements AutoCloseable {
         this.reads = reads;
         this.name = name;
         this.handler = handler;
-        feed = reads.start(new CursorRequest(name, LogPosition.at(offset), true, FetchCursor.Snapshots.SKIP));
+        feed = reads.start(new CursorRequest(name, StartOffsets.positionOf(offset), true, FetchCursor.Snapshots.SKIP));
         try {
             feed.awaitStart();
         } catch (final RuntimeException | Error failure) {

@@ -7,7 +7,6 @@ import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
-import io.fencegate.client.log.Offsets;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
@@ -23,7 +22,7 @@ public final class CursorRequest extends LinkRequest {
     private final FetchCursor cursor;
     private final boolean loadsSnapshots;
 
-    /** Throws {@link IllegalArgumentException} if the name or the offset is invalid. */
+    /** Throws {@link IllegalArgumentException} if the name is invalid. */
     public CursorRequest(
             final String resource,
             final LogPosition start,
@@ -31,10 +30,6 @@ public final class CursorRequest extends LinkRequest {
             final FetchCursor.Snapshots snapshots) {
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
-        }
-        if (start.offset() < 0 && start.offset() != Offsets.FIRST && start.offset() != Offsets.NEXT) {
-            throw new IllegalArgumentException(
-                    "The offset must be 0 or more, Offsets.FIRST or Offsets.NEXT: offset=" + start.offset());
         }
         this.resource = resource;
         this.name = resource.getBytes(StandardCharsets.UTF_8);

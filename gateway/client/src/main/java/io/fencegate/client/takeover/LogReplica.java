@@ -10,11 +10,11 @@ import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
-import io.fencegate.client.log.Offsets;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.codecs.FetchModes;
 import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Verdict;
@@ -35,7 +35,7 @@ import org.agrona.LangUtil;
  */
 public final class LogReplica {
     /** The position while records are applied, so that an error in the middle leaves no state that passes for whole. */
-    private static final LogPosition INCOMPLETE = LogPosition.at(Offsets.FIRST);
+    private static final LogPosition INCOMPLETE = LogPosition.at(FetchModes.OFFSET_FIRST);
 
     /** A call gives up after starting this many loads, because a holder may take snapshots faster than they load. */
     static final int LOADS_MAX = 8;
@@ -44,7 +44,7 @@ public final class LogReplica {
     private final LogState state;
     private final LogSource source;
 
-    /** Has the offset {@link Offsets#FIRST} while the state is incomplete, so that a snapshot must replace it. */
+    /** Has a negative offset while the state is incomplete, so that a snapshot must replace it. */
     private LogPosition position = LogPosition.at(0);
 
     private RecordFeed following;
@@ -166,7 +166,7 @@ public final class LogReplica {
     /** Returns the queue at the last chunk of the snapshot that was loaded, which is a newer one after another trim. */
     private RecordQueue load(final RecordQueue first, final RecordFeed feed) {
         final LogPosition known = first.positionAfter();
-        position = new LogPosition(Offsets.FIRST, known.incarnation(), 0, 0, known.gateway());
+        position = new LogPosition(FetchModes.OFFSET_FIRST, known.incarnation(), 0, 0, known.gateway());
         RecordQueue records = first;
         SnapshotInput input;
         do {
@@ -253,7 +253,7 @@ public final class LogReplica {
 
     /** Before the mark, retention may have removed records that only this standby has applied. */
     private boolean isRecoverable() {
-        try (RecordFeed probe = start(LogPosition.at(Offsets.FIRST), false)) {
+        try (RecordFeed probe = start(LogPosition.at(FetchModes.OFFSET_FIRST), false)) {
             probe.take();
             return true;
         } catch (final HistoryTrimmedException noSnapshot) {
@@ -394,7 +394,7 @@ public final class LogReplica {
         }
     }
 
-    /** Returns the offset after the last applied record, or {@link Offsets#FIRST} while the state is incomplete. */
+    /** Returns the offset after the last applied record, or a negative number while the state is incomplete. */
     public long nextOffset() {
         return position.offset();
     }

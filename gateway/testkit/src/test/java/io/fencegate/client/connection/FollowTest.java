@@ -65,6 +65,24 @@ class FollowTest {
     }
 
     @Test
+    void onlyTheConstantsStandForAStartingPoint(final EmbeddedFencegate kit, final FencegateConnection gate) {
+        try (FencegateClient client = FencegateClient.connect(kit.clientConfig())) {
+            for (final long offset : new long[] {-1, -2, Long.MIN_VALUE, Offsets.FIRST + 1}) {
+                assertThrows(IllegalArgumentException.class, () -> read(gate, "start", offset));
+                assertThrows(IllegalArgumentException.class, () -> gate.follow("start", offset, record -> {}));
+                assertThrows(IllegalArgumentException.class, () -> client.read("start", offset));
+            }
+            for (final long constant : new long[] {Offsets.FIRST, Offsets.NEXT}) {
+                try (LogReader reader = client.read("start", constant)) {
+                    assertEquals(constant, reader.nextOffset());
+                    reader.readAll(record -> {});
+                    assertEquals(0, reader.nextOffset());
+                }
+            }
+        }
+    }
+
+    @Test
     void aFollowerOutlivesAnOutageButNotADeletion(final EmbeddedFencegate kit, final FencegateConnection gate)
             throws Exception {
         final BlockingQueue<LogRecord> received = new LinkedBlockingQueue<>();

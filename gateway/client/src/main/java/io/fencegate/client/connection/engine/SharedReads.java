@@ -3,10 +3,10 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.fetch.PendingList;
+import io.fencegate.client.fetch.StartOffsets;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.LogRecords;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class SharedReads implements Task {
     /** Reads on the calling thread, and returns the next offset. */
     public long read(final String name, final long offset, final Consumer<? super LogRecord> handler) {
         try (SharedFeed feed =
-                start(new CursorRequest(name, LogPosition.at(offset), false, FetchCursor.Snapshots.SKIP))) {
+                start(new CursorRequest(name, StartOffsets.positionOf(offset), false, FetchCursor.Snapshots.SKIP))) {
             for (RecordQueue records = feed.take(); records != null; records = feed.take()) {
                 while (records.next()) {
                     handler.accept(LogRecords.copyOf(records, records.timestampNs()));
