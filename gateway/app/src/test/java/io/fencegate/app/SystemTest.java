@@ -120,7 +120,7 @@ class SystemTest {
         assertTrue(call("", "trim", "batched", "--before", "5").err().contains("DENIED"));
         final InProcess beyond = call("", "trim", "batched", "--before", "1001", "--ticket", ticket);
         assertEquals(1, beyond.exitCode());
-        assertTrue(beyond.err().contains("nextOffset=1000"), beyond.err());
+        assertTrue(beyond.err().contains("nextOffset=1000; pass at most --before 1000"), beyond.err());
         assertEquals(0, call("", "release", ticket).exitCode());
         final InProcess trimmed = call("", "trim", "batched", "--before", "1000");
         assertTrue(trimmed.out().endsWith(" before=1000 nextOffset=1000\n"), trimmed.out() + trimmed.err());
@@ -138,6 +138,7 @@ class SystemTest {
         final InProcess all = call("", "list", "paged/", "--limit", "2", "--json");
         assertEquals(2, all.out().lines().count(), all.out());
         assertFalse(all.err().contains("more resources"), all.err());
+        assertTrue(call("", "list", "x".repeat(129)).err().contains("invalid prefix"));
     }
 
     @Test
@@ -154,6 +155,13 @@ class SystemTest {
         final InProcess trimmed = call("", "read", "offsets/a", "--from-offset", "0", "--json");
         assertEquals(1, trimmed.exitCode());
         assertEquals(1, number(trimmed.out(), "firstOffset"));
+        assertEquals(
+                "b\nc\n",
+                call("", "read", "offsets/a", "--from-offset", "first").out());
+        final InProcess next = call("", "read", "offsets/a", "--from-offset", "next");
+        assertEquals(List.of(0, ""), List.of(next.exitCode(), next.out()), next.err());
+        assertTrue(call("", "read", "offsets/a", "--from-offset", "last").err().contains("or first or next"));
+        assertEquals("a\nb\nc\n", call("", "read", "offsets/a", "--all").out(), "a trim erases nothing");
         assertEquals(1, call("", "read", "offsets/a", "--from-offset", "4").exitCode());
         assertEquals(
                 2, call("", "read", "offsets/a", "--from-offset", "1", "--all").exitCode());
@@ -366,6 +374,7 @@ class SystemTest {
         try (Spawned second = Spawned.start(directory, "up", "--dir", system.toString())) {
             assertEquals(2, second.awaitExit());
             assertTrue(second.err().contains("the directory is in use"), second.err());
+            assertFalse(second.err().contains("in use: the directory"), second.err());
             assertEquals(null, second.line());
             assertFalse(second.err().contains("\tat "), second.err());
         }

@@ -104,7 +104,7 @@ public final class Sequencers {
         } catch (final DamagedFileException damaged) {
             throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
         } catch (final SequencerInUseException inUse) {
-            throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
+            throw new CommandException(ExitCode.USAGE, inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
         } catch (final IllegalArgumentException invalid) {
@@ -150,7 +150,7 @@ public final class Sequencers {
         } catch (final DamagedFileException damaged) {
             throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
         } catch (final SequencerInUseException inUse) {
-            throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
+            throw new CommandException(ExitCode.USAGE, inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
         } catch (final IllegalArgumentException invalid) {

@@ -61,14 +61,24 @@ final class AtomicInput {
     }
 
     private CommandException tooLong(final String where) {
-        return tooLarge("a record is too long", where, "payloadLengthMax", WireLimits.PAYLOAD_LENGTH_MAX);
+        return refused(
+                "a record is too long",
+                where,
+                "payloadLengthMax",
+                WireLimits.PAYLOAD_LENGTH_MAX,
+                "split that record into shorter ones");
     }
 
     private CommandException tooLarge(final String problem, final String where, final String limit, final int max) {
+        return refused(problem, where, limit, max, "split the input into several batches");
+    }
+
+    private CommandException refused(
+            final String problem, final String where, final String limit, final int max, final String advice) {
         return new CommandException(
                 ExitCode.REFUSED,
                 "TOO_LARGE: " + problem + ": resource=" + resource + " " + where + " " + limit + "=" + max
-                        + "; nothing was written; split it",
+                        + "; nothing was written; " + advice,
                 refusal.put(limit, max));
     }
 }

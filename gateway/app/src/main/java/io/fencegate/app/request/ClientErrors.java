@@ -120,7 +120,7 @@ final class ClientErrors {
                                     ? " is too low for the gateway's token floor "
                                     : " is fenced by token ")
                             + stale.fenceToken()
-                            + ", so the write was refused; acquire the lock again"
+                            + ", so the request was refused; acquire the lock again"
                             + (stale.fenceClientId() == 0
                                     ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/external-tokens.md"
                                     : ""),
@@ -160,7 +160,7 @@ final class ClientErrors {
                                 : " is fenced by token " + Formats.token(stale.fenceToken()) + " of clientId="
                                         + Formats.clientId(stale.fenceClientId())
                                         + ": the resource was opened with a higher token")
-                        + ", so the write was refused; "
+                        + ", so the request was refused; "
                         + (isUnproven(stale) ? unprovenAdvice(stale) : "acquire a new lease to write"),
                 Formats.putToken(
                                 new JsonObject()
@@ -188,20 +188,54 @@ final class ClientErrors {
                         why instanceof LeaseRefusedException refused && refused.verdict() == LeaseVerdict.BAD_SEAL);
     }
 
-    private static CommandException refused(final RefusedException refused) {
+    /** Like {@link #of}, for a trim above the next offset. */
+    static CommandException ofTrim(final OffsetMismatchException mismatch) {
+        return offsetMismatch(
+                mismatch,
+                "the offset is above the resource's next offset, so nothing was trimmed",
+                "pass at most --before " + mismatch.nextOffset());
+    }
+
+    private static CommandException offsetMismatch(
+            final OffsetMismatchException mismatch, final String problem, final String advice) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "OFFSET_MISMATCH: " + problem + ": " + detailsOf(mismatch) + "; " + advice,
+                fieldsOf(mismatch)
+                        .put("requestedOffset", mismatch.requestedOffset())
+                        .put("nextOffset", mismatch.nextOffset()));
+    }
+
+    private static JsonObject fieldsOf(final RefusedException refused) {
         final JsonObject details =
                 new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
         if (refused.token() != 0) {
             Formats.putToken(details, refused.token());
         }
+        return details;
+    }
+
+    private static CommandException refused(final RefusedException refused) {
         if (refused instanceof OffsetMismatchException mismatch) {
-            details.put("requestedOffset", mismatch.requestedOffset()).put("nextOffset", mismatch.nextOffset());
+            // Only a read has no token.
+            return mismatch.token() == 0
+                    ? offsetMismatch(
+                            mismatch,
+                            "the offset is above the resource's next offset",
+                            "start at nextOffset or below, or with --from-offset next")
+                    : offsetMismatch(
+                            mismatch,
+                            "the offset does not match the resource's next offset, so nothing was changed",
+                            "read the resource, and if the write still applies, repeat it with --if-next "
+                                    + mismatch.nextOffset());
         }
+        final JsonObject details = fieldsOf(refused);
         if (refused instanceof HistoryTrimmedException trimmed) {
             return new CommandException(
                     ExitCode.REFUSED,
-                    "TRIMMED: a trim or retention has removed the requested records: " + detailsOf(trimmed)
-                            + "; read the rest with --from-offset " + trimmed.firstOffset(),
+                    "TRIMMED: the offset is below the resource's first offset: " + detailsOf(trimmed)
+                            + "; earlier records were trimmed or removed by retention, or an upgrade could not rule"
+                            + " that out; read the rest with --from-offset first",
                     details.put("firstOffset", trimmed.firstOffset()));
         }
         final ExitCode exitCode = isTransient(refused.verdict()) ? ExitCode.NOT_REACHABLE : ExitCode.REFUSED;
@@ -229,7 +263,6 @@ final class ClientErrors {
             case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";
-            case OFFSET_MISMATCH -> "the offset does not match the resource's next offset, so nothing was changed";
             case HISTORY_CHANGED ->
                 "the resource was deleted, or the gateway has lost records that were already read;"
                         + " read it again from its first offset";

@@ -36,7 +36,11 @@ public final class ListCommand extends ClientCommand {
     @Mixin
     private PrefixArgument prefix;
 
-    @Option(names = "--after", paramLabel = "NAME", description = "Start after NAME, the last of the previous page.")
+    @Option(
+            names = "--after",
+            paramLabel = "NAME",
+            description = "Start after NAME, the last of the previous page. Pass the name itself, as --json gives"
+                    + " it, and not the table's escaped form.")
     private String after = "";
 
     @Option(names = "--limit", paramLabel = "N", description = "Print at most N resources. Default: all.")

@@ -17,9 +17,14 @@ public final class NameArgument {
      * @throws CommandException USAGE if the name is invalid
      */
     public static String check(final String name, final Terminal terminal) {
+        return check(name, "invalid resource name", terminal);
+    }
+
+    /** Like {@link #check(String, Terminal)}, with the words that start the error message. */
+    static String check(final String name, final String problem, final Terminal terminal) {
         // With their invalid bytes replaced, different names would become the same resource.
         if (!ResourceName.isValid(name) || Invocation.hasReplacedBytes(name)) {
-            throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
+            throw new CommandException(ExitCode.USAGE, problem + ": " + ResourceName.RULE);
         }
         NameText.normalizationWarning(name).ifPresent(terminal::printNotice);
         return name;

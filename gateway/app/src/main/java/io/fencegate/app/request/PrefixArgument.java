@@ -15,7 +15,7 @@ final class PrefixArgument {
     /** Applies {@link NameArgument#check} unless the prefix is empty. */
     void check(final Terminal terminal) {
         if (!text.isEmpty()) {
-            NameArgument.check(text, terminal);
+            NameArgument.check(text, "invalid prefix, which no name can start with", terminal);
         }
     }
 

@@ -10,10 +10,12 @@ import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LogReader;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.Offsets;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayListener;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.grant.Verdict;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -29,6 +31,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print the last record of a resource, or its history.",
             "Prints one payload per line. With --all, --from or --from-offset, the oldest record comes first.",
+            "",
+            "Only --from-offset observes trims and leaves out a log's snapshots. Without it, read also prints trimmed"
+                    + " records that are still stored, and the binary chunks of snapshots.",
         },
         footer = {
             "",
@@ -64,7 +69,8 @@ public final class ReadCommand extends ClientCommand {
     @Option(
             names = "--from-offset",
             paramLabel = "N",
-            description = "Print every record from offset N on, or fail with the first offset that remains. A resource"
+            description = "Print every record from offset N on, or fail with the first offset that remains. N may be"
+                    + " first or next. A resource"
                     + " without records is empty. A deletion during the read fails it with HISTORY_CHANGED.")
     private String fromOffset;
 
@@ -93,13 +99,25 @@ public final class ReadCommand extends ClientCommand {
             throw new CommandException(ExitCode.USAGE, "--from-offset cannot be combined with --all or --from");
         }
         if (fromOffset != null) {
-            offset = Formats.parseOffset("--from-offset", fromOffset);
+            offset = parseStart(fromOffset);
         }
         if (from != null) {
             range = rangeFrom();
         }
         if (follow) {
             range = range.following();
+        }
+    }
+
+    private static long parseStart(final String text) {
+        try {
+            return switch (text.strip().toLowerCase(Locale.ROOT)) {
+                case "first" -> Offsets.FIRST;
+                case "next" -> Offsets.NEXT;
+                default -> Formats.parseOffset("--from-offset", text);
+            };
+        } catch (final CommandException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage() + ", or first or next");
         }
     }
 
@@ -173,8 +191,9 @@ public final class ReadCommand extends ClientCommand {
             hasWarned = true;
             progress().close();
             terminal()
-                    .printNotice("the history is incomplete: retention has removed earlier records of this resource;"
-                            + " use --from-offset 0 to fail instead");
+                    .printNotice("the history is incomplete: retention has removed earlier records: resource=" + name
+                            + "; look for them in a backup; to keep later ones, run: fencegate trim NAME --before 0;"
+                            + " to fail instead of printing a part, use --from-offset 0");
         }
     }
 

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
+import io.fencegate.client.error.OffsetMismatchException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,9 +13,12 @@ import picocli.CommandLine.Option;
         name = "trim",
         description = {
             "Give up a resource's records before an offset, and keep the rest.",
-            "Reads from a lower offset are refused afterwards, and retention may remove those records. The resource"
-                    + " is marked as kept: retention no longer removes the others. --before 0 only marks it."
-                    + " A trim cannot be undone, and a lower one than before changes nothing.",
+            "Afterwards, read --from-offset refuses a lower offset, and retention may remove those records. Until"
+                    + " it does, read without --from-offset and audit still show them: a trim erases nothing.",
+            "",
+            "The resource is marked as kept: retention no longer removes the other records. --before 0 only marks it."
+                    + " A trim cannot be undone, and a lower one than before changes nothing. The output repeats"
+                    + " --before; fencegate list shows the first offset.",
             "",
             "With a ticket or a token, trims as that holder. Otherwise acquires the lease for the trim;"
                     + " if another client holds it, revoke it first."
@@ -33,7 +37,7 @@ public final class TrimCommand extends HolderCommand {
             names = "--before",
             paramLabel = "N",
             required = true,
-            description = "The lowest offset that stays readable; at most the next offset.")
+            description = "Give up the records below offset N; at most the next offset.")
     private String beforeText;
 
     private long before;
@@ -50,7 +54,11 @@ public final class TrimCommand extends HolderCommand {
 
     @Override
     void change(final FencedWriter writer) {
-        writer.trim(before);
+        try {
+            writer.trim(before);
+        } catch (final OffsetMismatchException mismatch) {
+            throw ClientErrors.ofTrim(mismatch);
+        }
         print(
                 Formats.putToken(
                                 new JsonObject().put("verdict", "TRIMMED").put("resource", writer.resource()),

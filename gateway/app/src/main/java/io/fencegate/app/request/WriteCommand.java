@@ -71,7 +71,8 @@ public final class WriteCommand extends ClientCommand {
             names = "--if-next",
             paramLabel = "N",
             description = "Write only if the first record gets offset N; 0 means that the resource has no record."
-                    + " Otherwise write nothing, and report the next offset.")
+                    + " Otherwise write nothing, and report the next offset. Without --atomic, a failure can still"
+                    + " leave only the first records written.")
     private String ifNextText;
 
     @Option(

@@ -28,9 +28,9 @@ class AtomicInputTest {
 
     @ParameterizedTest(name = "lines of {0} bytes: {1}")
     @CsvSource({
-        "0, line=1001 batchCountMax=1000",
-        "2048, line=513 batchLengthMax=1048576",
-        "2000000000, line=1 payloadLengthMax=65536"
+        "0, line=1001 batchCountMax=1000; nothing was written; split the input into several batches",
+        "2048, line=513 batchLengthMax=1048576; nothing was written; split the input into several batches",
+        "2000000000, line=1 payloadLengthMax=65536; nothing was written; split that record into shorter ones"
     })
     void anEndlessInputIsRefusedAtTheLineThatExceedsALimit(final int lineLength, final String expected) {
         final InputStream endless = new InputStream() {

@@ -15,6 +15,10 @@ record Explanation(String problem, String advice) {
             "The call to the gateway timed out or was interrupted",
             "Check that the gateway is running and reachable, then retry.");
 
+    static final Explanation READ_ABOVE_NEXT = new Explanation(
+            "The offset is above the resource's next offset",
+            "Start at nextOffset or below; a deletion restarts the offsets at 0.");
+
     String message(final String details) {
         return problem + ": " + details + (advice.isEmpty() ? "" : ". " + advice);
     }

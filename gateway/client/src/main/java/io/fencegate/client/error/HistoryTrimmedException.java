@@ -2,7 +2,10 @@ package io.fencegate.client.error;
 
 import io.fencegate.core.grant.Verdict;
 
-/** Thrown when a trim or retention has removed the next record of a read. The verdict is {@code TRIMMED}. */
+/**
+ * Thrown when the next record of a read is below the resource's first offset. A trim or retention raises that offset, and
+ * so does an upgrade that cannot tell whether retention has removed records. The verdict is {@code TRIMMED}.
+ */
 public final class HistoryTrimmedException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
@@ -20,12 +23,13 @@ public final class HistoryTrimmedException extends RefusedException {
         super(
                 needsSnapshot
                         ? new Explanation(
-                                "The state cannot be recovered, because the records before the first offset were"
-                                        + " removed and no snapshot replaces them",
+                                "The state cannot be recovered, because the records before the first offset are"
+                                        + " missing or unknown, and no snapshot replaces them",
                                 "Take over from a standby that has the state, or restore a backup.")
                         : new Explanation(
-                                "A trim or retention has removed the requested records",
-                                "Read from the first offset that remains."),
+                                "The offset is below the resource's first offset",
+                                "Earlier records were trimmed or removed by retention, or an upgrade could not rule"
+                                        + " that out. Read the rest from Offsets.FIRST."),
                 Verdict.TRIMMED,
                 resource,
                 0,

@@ -3,8 +3,8 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * Thrown when a conditional write names another offset than the resource's next one, or a trim names a higher one.
- * Nothing was changed, and the writer or lock stays usable.
+ * Thrown when a conditional write names another offset than the resource's next one, or a trim or a read names a higher
+ * one. Nothing was changed, and the writer or lock stays usable.
  */
 public final class OffsetMismatchException extends RefusedException {
     private static final long serialVersionUID = 1L;
@@ -26,6 +26,7 @@ public final class OffsetMismatchException extends RefusedException {
     public OffsetMismatchException(
             final String resource, final long token, final long requestedOffset, final long nextOffset) {
         super(
+                token == 0 ? Explanation.READ_ABOVE_NEXT : Explanation.of(Verdict.OFFSET_MISMATCH),
                 Verdict.OFFSET_MISMATCH,
                 resource,
                 token,

@@ -36,7 +36,8 @@ public class RefusedException extends FencegateException {
             final String details) {
         super(
                 explanation,
-                "verdict=" + verdict + " resource=" + resource + (token == 0 ? "" : " token=" + Token.describe(token))
+                "verdict=" + verdict + ("".equals(resource) ? "" : " resource=" + resource)
+                        + (token == 0 ? "" : " token=" + Token.describe(token))
                         + (details.isEmpty() ? "" : " " + details),
                 null);
         this.verdict = verdict;

@@ -21,7 +21,7 @@ public final class StateFailedException extends FencegateException {
         super(
                 new Explanation(
                         "The log's state failed on a stored record or snapshot",
-                        "Fix the state, and open the log again with a new one."),
+                        "Change its apply or load method to accept that data, and open the log again with an empty state."),
                 "resource=" + resource + " offset=" + offset + " cause=" + cause,
                 cause);
         this.offset = offset;

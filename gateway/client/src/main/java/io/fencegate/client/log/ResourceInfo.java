@@ -4,7 +4,7 @@ package io.fencegate.client.log;
  * One entry of a listing of resources.
  *
  * @param name the resource name
- * @param firstOffset the lowest offset that can still be read
+ * @param firstOffset the lowest offset from which a read may start
  * @param nextOffset the offset that the next record gets
  * @param bytes the length of the payloads from the first offset on
  * @param fenceToken the highest token that has opened the resource

@@ -267,7 +267,11 @@ public final class CheckpointAgent implements Agent {
                 removed = removed.and(retention.keepSince(sinceNs, TRIM_LENGTH));
             }
             if (removed.segments() > 0) {
-                LOGGER.info("retention removed old history: {}", removed);
+                LOGGER.info(
+                        "retention removed old history: positionFirst={} segments={} bytes={}",
+                        removed.positionFirst(),
+                        removed.segments(),
+                        removed.bytes());
             }
             if (removed.bytes() >= TRIM_LENGTH) {
                 hasTrimBacklog = true;
