@@ -1,8 +1,14 @@
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLog;
+import io.fencegate.client.connection.ReplicatedLog;
+import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.log.LogState;
 import io.fencegate.testkit.EmbeddedFencegate;
@@ -10,6 +16,7 @@ import io.fencegate.testkit.FencegateExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +48,36 @@ class LogsTest {
             assertEquals(List.of("first", "second"), List.of(orders.take(), orders.take()));
             follower.close();
         }
+    }
+
+    static void lead(ReplicatedLog log, Consumer<HeldLog> work) throws InterruptedException {
+        while (true) {
+            try (HeldLog held = log.takeOver()) {
+                work.accept(held);
+                return;
+            } catch (LockLostException | NotReachableException | InDoubtException ended) {
+                System.err.println("a standby again: " + ended.getMessage());
+            }
+        }
+    }
+
+    @Test
+    void aHolderThatLostTheLockTakesOverAgain(EmbeddedFencegate fencegate) throws Exception {
+        var jobs = new ArrayList<String>();
+        var others = new ArrayList<String>();
+        var log = fencegate.connect().log("again", LogState.ofText(jobs::add, jobs::stream, jobs::clear));
+        var rival = fencegate.connect().log("again", LogState.ofText(others::add, others::stream, others::clear));
+
+        lead(log, held -> {
+            if (jobs.isEmpty()) {
+                fencegate.expireLease("again");
+                try (var between = assertDoesNotThrow(rival::takeOver)) {
+                    between.append("build");
+                }
+            }
+            held.append("test");
+        });
+        assertEquals(List.of("build", "test"), jobs);
     }
 
     @Test
