@@ -6,12 +6,17 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -31,7 +36,17 @@ public final class FencegateJvm {
     /** An archive covers only jars, so this one holds the product's classes that the build has not packaged yet. */
     private static final Path UNPACKAGED = DIRECTORY.resolve("unpackaged.jar");
 
-    private static final String JARS = UNPACKAGED + File.pathSeparator + classPath(true);
+    /** Every JVM would verify the signature of Bouncy Castle's jar, and an archive takes no signed classes. */
+    private static final Path SIGNED = Stream.of(Jvm.CLASS_PATH.split(File.pathSeparator))
+            .map(Path::of)
+            .filter(entry -> entry.getFileName().toString().startsWith("bcprov-"))
+            .findFirst()
+            .orElseThrow();
+
+    private static final Path UNSIGNED = DIRECTORY.resolve("unsigned.jar");
+
+    private static final String JARS =
+            UNPACKAGED + File.pathSeparator + classPath(true).replace(SIGNED.toString(), UNSIGNED.toString());
 
     /** The archived jars must come first. */
     private static final String CLASS_PATH = JARS + File.pathSeparator + classPath(false);
@@ -40,9 +55,10 @@ public final class FencegateJvm {
     private static final List<String> FLAGS =
             List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xshare:auto", "-XX:CompileThresholdScaling=4");
 
-    /** A gateway preallocates two segments, which at the default length is a fifth of its start-up. */
-    private static final List<String> SETTINGS =
-            Boolean.getBoolean("tests.full") ? List.of() : List.of("-Dfencegate.journal.segment.length=4m");
+    /** At their defaults, a gateway's two preallocated segments and its warm-up each take a fifth of its start-up. */
+    private static final List<String> SETTINGS = Boolean.getBoolean("tests.full")
+            ? List.of()
+            : List.of("-Dfencegate.journal.segment.length=4m", "-Dfencegate.gateway.warmup=100");
 
     private static boolean hasArchive;
 
@@ -72,7 +88,8 @@ public final class FencegateJvm {
                 IoUtil.delete(DIRECTORY.toFile(), false);
                 Files.createDirectory(DIRECTORY);
                 pack(classes);
-                createArchive(DIRECTORY.resolve("classes"));
+                copyUnsigned();
+                createArchive(train());
                 Files.writeString(keyFile, key);
             }
         } catch (final IOException failed) {
@@ -109,20 +126,49 @@ public final class FencegateJvm {
         }
     }
 
-    /** Archives the classes that {@code up} loads. */
-    private static void createArchive(final Path classList) throws IOException, InterruptedException {
+    private static void copyUnsigned() throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(Files.copy(SIGNED, UNSIGNED));
+                DirectoryStream<Path> signature =
+                        Files.newDirectoryStream(jar.getPath("META-INF"), "*.{MF,SF,RSA,DSA}")) {
+            for (final Path file : signature) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** Returns a file that lists the classes that {@code up} and {@code lock} load. */
+    private static Path train() throws IOException, InterruptedException {
         final Path state = DIRECTORY.resolve("state");
-        final List<String> up =
-                Jvm.command(CLASS_PATH, Fencegate.class, List.of("-XX:DumpLoadedClassList=" + classList));
-        up.addAll(List.of("up", "--nodes=1", "--attached", "--dir=" + state, "--set=journal.segment.length=1m"));
-        final Process process = new ProcessBuilder(up)
-                .redirectError(DIRECTORY.resolve("up.log").toFile())
-                .start();
-        process.inputReader().readLine();
-        process.getOutputStream().close();
-        process.waitFor();
+        final Process up =
+                startRecording("up", "--nodes=1", "--attached", "--dir=" + state, "--set=journal.segment.length=1m");
+        up.inputReader().readLine();
+        startRecording("lock", "any", "--dir=" + state, "--", "true").waitFor();
+        up.getOutputStream().close();
+        up.waitFor();
         IoUtil.delete(state.toFile(), false);
 
+        // Newer JVMs number the classes of each list, and the numbers would collide.
+        final Set<String> classes = new LinkedHashSet<>();
+        for (final String list : List.of("up.list", "lock.list")) {
+            Files.readAllLines(DIRECTORY.resolve(list)).stream()
+                    .filter(line -> !line.contains(" source: "))
+                    .forEach(line -> classes.add(line.replaceFirst(" id: \\d+$", "")));
+        }
+        return Files.write(DIRECTORY.resolve("classes"), classes);
+    }
+
+    private static Process startRecording(final String... args) throws IOException {
+        final List<String> command = Jvm.command(
+                CLASS_PATH,
+                Fencegate.class,
+                List.of("-XX:DumpLoadedClassList=" + DIRECTORY.resolve(args[0] + ".list")));
+        command.addAll(List.of(args));
+        return new ProcessBuilder(command)
+                .redirectError(DIRECTORY.resolve(args[0] + ".log").toFile())
+                .start();
+    }
+
+    private static void createArchive(final Path classList) throws IOException, InterruptedException {
         final List<String> dump =
                 List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classList, "-XX:SharedArchiveFile=" + ARCHIVE);
         new ProcessBuilder(Jvm.command(JARS, Fencegate.class, dump))
@@ -132,13 +178,13 @@ public final class FencegateJvm {
                 .waitFor();
     }
 
-    /** Changes with any file that the archive is made of. */
+    /** Changes with the class path, and with any file that the archive is made of. */
     private static String key(final Collection<Path> classes) {
         final Stream<String> jars =
                 Stream.of((Jvm.JAVA + File.pathSeparator + classPath(true)).split(File.pathSeparator));
         return Stream.concat(jars.map(File::new), classes.stream().map(Path::toFile))
                 .map(file -> file + " " + file.length() + " " + file.lastModified())
-                .collect(Collectors.joining("\n"));
+                .collect(Collectors.joining("\n", JARS + "\n", ""));
     }
 
     private static String classPath(final boolean jars) {
