@@ -86,14 +86,17 @@ class ReplicatedGatewayTest {
         }
     }
 
+    /** Both recoveries start from the same cleanly stopped cluster, which is costly to create. */
     @Test
-    void aMembersBackupStartsANewClusterThatRefusesOldTickets() throws Exception {
+    void aDamagedRaftDirectoryIsRebuiltAndABackupStartsANewClusterThatRefusesOldTickets() throws Exception {
         final Path system = directory.resolve("system");
         final Path restored = directory.resolve("restored");
-        final String up = "up --nodes 1 --gateways 3 --dir " + system;
+        final Path memory = Files.createDirectory(directory.resolve("memory"));
+        final String[] up =
+                ("up --nodes 1 --gateways 3 --dir " + system + " --set memory.directory=" + memory).split(" ");
         final String ticket;
         final String floor;
-        try (Spawned first = Spawned.start(directory, up.split(" "))) {
+        try (Spawned first = Spawned.start(directory, up)) {
             assertTrue(String.valueOf(first.line()).startsWith("READY"), first.err());
             ticket = assertSucceeds("", "acquire orders --ttl 5m --dir " + system);
             assertSucceeds("kept\n", "write orders --ticket " + ticket + " --dir " + system);
@@ -102,28 +105,22 @@ class ReplicatedGatewayTest {
             floor = assertSucceeds("", "acquire floor --json --dir " + system)
                     .replaceFirst(".*\"tokenText\":\"([^\"]+)\".*", "$1");
         }
+        assertADamagedRaftDirectoryIsRebuilt(system, memory, up);
         Files.move(system.resolve("gateway"), directory.resolve("lost"));
 
         assertSucceeds("", "restore " + directory.resolve("backups") + " --floor " + floor + " --dir " + restored);
         assertSucceeds("", "journal import " + restored + " --node 0 --floor " + floor + " --dir " + system);
 
-        try (Spawned second = Spawned.start(directory, up.split(" "))) {
+        try (Spawned second = Spawned.start(directory, up)) {
             assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());
             assertEquals("kept", assertSucceeds("", "read orders --dir " + system));
             assertFails(1, "STALE_TOKEN", "write orders --ticket " + ticket + " --dir " + system);
         }
     }
 
-    @Test
-    void aMemberWithADamagedRaftDirectoryRebuildsItAfterACleanStop() throws Exception {
-        final Path system = directory.resolve("system");
-        final Path memory = Files.createDirectory(directory.resolve("memory"));
-        final String[] up =
-                ("up --nodes 1 --gateways 3 --dir " + system + " --set memory.directory=" + memory).split(" ");
-        try (Spawned first = Spawned.start(directory, up)) {
-            assertTrue(String.valueOf(first.line()).startsWith("READY"), first.err());
-        }
-        Files.move(system.resolve("gateway/node0/archive"), directory.resolve("lost"));
+    private void assertADamagedRaftDirectoryIsRebuilt(final Path system, final Path memory, final String[] up)
+            throws Exception {
+        Files.move(system.resolve("gateway/node0/archive"), directory.resolve("lost-archive"));
 
         try (Spawned second = Spawned.start(directory, up)) {
             assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());
