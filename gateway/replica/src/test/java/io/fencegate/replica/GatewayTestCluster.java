@@ -21,6 +21,7 @@ import io.fencegate.journal.Replay;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestCluster;
@@ -41,6 +42,13 @@ final class GatewayTestCluster extends TestCluster<GatewayMember> implements Nod
 
     /** Longer than shipped, so that a busy machine causes no elections of its own. */
     private static final long LEADER_TIMEOUT_MS = 3000;
+
+    /** As shipped, except that a starting member waits for an absent one as briefly as it may. */
+    private static final ClusterTimings TIMINGS =
+            new ClusterTimings(100, LEADER_TIMEOUT_MS, LEADER_TIMEOUT_MS / 4, 2 * LEADER_TIMEOUT_MS, 10_000);
+
+    /** Every start of a member fills its tables, and no test here has more than a few resources. */
+    private static final FenceLimits FENCES = new FenceLimits(1024, 64 << 10, FenceLimits.DEFAULT.payloadLengthMax());
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -84,8 +92,9 @@ final class GatewayTestCluster extends TestCluster<GatewayMember> implements Nod
 
     private GatewayMember launch(final int member, final UnaryOperator<MemberConfig> ownSettings) {
         final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
-                .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10)))
-                .withTimings(ClusterTimings.deployed(LEADER_TIMEOUT_MS))
+                .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10))
+                        .withFences(FENCES))
+                .withTimings(TIMINGS)
                 .withFloor(Floor.NONE);
         return GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
     }

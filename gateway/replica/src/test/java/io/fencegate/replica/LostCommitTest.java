@@ -10,6 +10,8 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
-import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class LostCommitTest {
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
         network = TestNetwork.open();
-        cluster = new GatewayTestCluster(directory, UnaryOperator.identity());
+        cluster = new GatewayTestCluster(directory, LostCommitTest::withSleepingThreads);
         cluster.startAll();
     }
 
@@ -134,6 +135,14 @@ class LostCommitTest {
     private void reportOldLog(final int member) {
         network.drop(cluster.aeronDirectory(member), CONSENSUS_STREAM);
         cluster.start(member);
+    }
+
+    /** A test network cannot wake a member's threads. They would back off instead, which costs far more CPU time. */
+    private static MemberConfig withSleepingThreads(final MemberConfig config) {
+        return config.withNode(
+                config.node().storage(),
+                ThreadingConfig.of(IdlePolicy.SLEEP),
+                config.node().maintenance());
     }
 
     private ClientConfig hasty(final long clientId) {
