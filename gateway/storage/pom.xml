@@ -13,11 +13,6 @@
     <name>Fencegate :: storage</name>
     <description>The gateway that checks tokens and journals writes</description>
 
-    <properties>
-        <!-- Tests here open thousands of sessions, and so keep Aeron's default number of counters. -->
-        <test.driver.flags/>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>
