@@ -7,13 +7,17 @@ import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -93,12 +97,21 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
 
     /** Accepts no more ringers, and removes the files. */
     public void stopListening() {
-        CloseHelper.quietClose(listener);
-        listener = null;
         if (address != null) {
             address.delete();
             address = null;
         }
+        if (listener != null) {
+            CloseHelper.quietClose(listener);
+            // The selector keeps the descriptor open until its next select, and the owner may never sleep.
+            awaitDeregistration(listener);
+            listener = null;
+        }
+    }
+
+    /** Returns whether a ringer has connected since the last {@link #listen}. Any thread may call it. */
+    public boolean hasRinger() {
+        return state.getIntVolatile(DoorbellAddress.HAS_RINGER_OFFSET) != 0;
     }
 
     @Override
@@ -168,7 +181,11 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
             sockets.remove(key);
             key.cancel();
         }
-        while (socket.keyFor(selector) != null && !tryDeregister()) {
+        awaitDeregistration(socket);
+    }
+
+    private void awaitDeregistration(final SelectableChannel cancelled) {
+        while (cancelled.keyFor(selector) != null && !tryDeregister()) {
             selector.wakeup();
             Thread.yield();
         }
@@ -228,10 +245,18 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         }
     }
 
-    /** A group that shares the driver must be able to ring, whatever this process's umask is. */
+    /** The driver's user, and a group that shares it, must be able to ring, whatever this process's user and umask are. */
     private static void shareLikeDirectory(final Path file) throws IOException {
-        final boolean isShared =
-                Files.getPosixFilePermissions(file.getParent()).contains(PosixFilePermission.GROUP_WRITE);
+        final PosixFileAttributes directory = Files.readAttributes(file.getParent(), PosixFileAttributes.class);
+        final boolean isShared = directory.permissions().contains(PosixFilePermission.GROUP_WRITE);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(isShared ? "rw-rw----" : "rw-------"));
+        final PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        try {
+            view.setGroup(directory.group());
+            view.setOwner(directory.owner());
+        } catch (final IOException notPermitted) {
+            // Only root may give a file away. Other users reach the directory through the group, which suffices.
+        }
     }
 }

@@ -25,6 +25,9 @@ public record DoorbellAddress(Path directory, String name) {
 
     static final int ARMED = 1;
 
+    /** Of a 32-bit integer that a ringer sets to 1 when it has connected. */
+    static final int HAS_RINGER_OFFSET = 4;
+
     static final int STATE_LENGTH = 64;
 
     /** Returns the address of a media driver's doorbell. */

@@ -42,6 +42,7 @@ public final class DoorbellRinger implements AutoCloseable {
             socket.configureBlocking(false);
             if (socket.connect(address.socket())) {
                 state = new UnsafeBuffer(address.mapState());
+                state.putIntRelease(DoorbellAddress.HAS_RINGER_OFFSET, 1);
             }
         } catch (final IOException | UnsupportedOperationException unreachable) {
             close();

@@ -56,6 +56,13 @@ public final class ResponseWaiters {
         waiters = grown;
     }
 
+    /** Stops waking a signal for one Aeron session. */
+    public synchronized void remove(final int sessionId, final WakeSignal signal) {
+        waiters = Arrays.stream(waiters)
+                .filter(waiter -> waiter.signal != signal || waiter.sessionId != sessionId)
+                .toArray(Waiter[]::new);
+    }
+
     /** Stops waking a signal. */
     public synchronized void remove(final WakeSignal signal) {
         waiters =

@@ -1,7 +1,9 @@
 package io.fencegate.codecs.wakeup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
@@ -12,8 +14,10 @@ import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +100,47 @@ class DoorbellTest {
         final Path deep = Files.createDirectory(directory.resolve("x".repeat(120)));
         try (Doorbell doorbell = new Doorbell()) {
             assertFalse(doorbell.listen(DoorbellAddress.ofDriver(deep.toString())));
+        }
+    }
+
+    @Test
+    void anOwnerThatNeverSleepsLeavesNoSocketOpen() throws IOException {
+        final Path table = Path.of("/proc/net/unix");
+        assumeTrue(Files.isReadable(table));
+        final String path = address().socketFile().toString();
+        try (Doorbell doorbell = new Doorbell()) {
+            for (int i = 0; i < 3; i++) {
+                assertTrue(doorbell.listen(address()));
+                assertTrue(Files.readString(table, StandardCharsets.ISO_8859_1).contains(path));
+                doorbell.stopListening();
+            }
+            assertFalse(Files.readString(table, StandardCharsets.ISO_8859_1).contains(path));
+        }
+    }
+
+    @Test
+    void anOwnerKnowsWhetherAnyoneCanRingAtItsAddress() {
+        try (Doorbell doorbell = listening();
+                DoorbellRinger ringer = new DoorbellRinger(address())) {
+            assertFalse(doorbell.hasRinger());
+            assertTrue(ringer.connect());
+            assertTrue(doorbell.hasRinger());
+            assertTrue(doorbell.listen(address()));
+            assertFalse(doorbell.hasRinger());
+        }
+    }
+
+    @Test
+    void theFilesOfAnotherUserGetTheOwnerAndGroupOfTheDirectory() throws IOException {
+        assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "only root can give a directory away");
+        Files.setAttribute(directory, "unix:uid", 4711);
+        Files.setAttribute(directory, "unix:gid", 4712);
+        try (Doorbell doorbell = new Doorbell()) {
+            assertTrue(doorbell.listen(address()));
+            for (final Path file : List.of(address().socketFile(), address().stateFile())) {
+                assertEquals(4711, Files.getAttribute(file, "unix:uid"));
+                assertEquals(4712, Files.getAttribute(file, "unix:gid"));
+            }
         }
     }
 

@@ -37,6 +37,18 @@ class ResponseWaitersTest {
         assertFalse(closed.await(0));
     }
 
+    @Test
+    void aSignalLeavesOneStreamAndKeepsItsOthers() {
+        final ParkSignal signal = armed(7);
+        waiters.add(8, signal);
+        waiters.remove(7, signal);
+
+        waiters.onData(7);
+        assertFalse(signal.await(0));
+        waiters.onData(8);
+        assertTrue(signal.await(0));
+    }
+
     private ParkSignal armed(final int sessionId) {
         final ParkSignal signal = new ParkSignal();
         waiters.add(sessionId, signal);

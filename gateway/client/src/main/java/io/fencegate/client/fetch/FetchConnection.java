@@ -32,7 +32,7 @@ final class FetchConnection implements AutoCloseable {
     private final FetchAdapter adapter;
     private final FetchSignal signal;
     private boolean hasFollowed;
-    private boolean isSignalled;
+    private boolean isAttached;
     private int bodyLength;
     private String lossReason;
 
@@ -81,7 +81,7 @@ final class FetchConnection implements AutoCloseable {
     void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
         if (!hasFollowed && cursor.waitMs() > 0) {
             hasFollowed = true;
-            isSignalled = signal.tryAttach(streams);
+            isAttached = signal.tryAttach(streams);
         }
         bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
@@ -126,7 +126,7 @@ final class FetchConnection implements AutoCloseable {
 
     /** Returns whether a response ends a sleep on the signal. */
     boolean isSignalled() {
-        return isSignalled;
+        return isAttached && signal.isWokenBy(streams);
     }
 
     /** The first reason is kept. */
@@ -146,9 +146,11 @@ final class FetchConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        if (isSignalled) {
-            signal.detach(streams);
+        try (streams) {
+            if (isAttached) {
+                isAttached = false;
+                signal.detach(streams);
+            }
         }
-        streams.close();
     }
 }

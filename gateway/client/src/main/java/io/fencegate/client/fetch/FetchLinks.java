@@ -82,7 +82,8 @@ public final class FetchLinks implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(links);
-        signal.close();
+        try (signal) {
+            CloseHelper.closeAll(links);
+        }
     }
 }

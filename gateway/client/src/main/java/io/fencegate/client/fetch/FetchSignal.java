@@ -7,6 +7,8 @@ import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
@@ -17,12 +19,13 @@ import org.agrona.CloseHelper;
  * thread need not be that one, and may use the signal once a connection has been attached.
  */
 public final class FetchSignal implements WakeSignal, AutoCloseable {
+    /** The Aeron session IDs of the attached UDP connections' responses. */
+    private final Map<GatewayConnection, Integer> sessions = new IdentityHashMap<>();
+
     private volatile Doorbell doorbell;
 
     /** Null unless a UDP connection is attached. */
     private LocalDriver driver;
-
-    private int udpCount;
 
     FetchSignal() {}
 
@@ -48,21 +51,35 @@ public final class FetchSignal implements WakeSignal, AutoCloseable {
             return false;
         }
         if (driver == null) {
-            local.addWatcher(doorbell);
             driver = local;
+            local.addWatcher(doorbell);
         }
         // Another thread may take the datagram from the socket first.
         local.waiters().add(responses.sessionId(), doorbell);
-        udpCount++;
+        sessions.put(connection, responses.sessionId());
         return true;
+    }
+
+    /** Returns whether an attached connection's responses wake the thread. A gateway may not get to the doorbell. */
+    boolean isWokenBy(final GatewayConnection connection) {
+        return !connection.isIpc() || doorbell.hasRinger();
     }
 
     void detach(final GatewayConnection connection) {
         if (connection.isIpc()) {
             doorbell.stopListening();
-        } else if (--udpCount == 0) {
-            driver.waiters().remove(doorbell);
+            return;
+        }
+        driver.waiters().remove(sessions.remove(connection), doorbell);
+        if (sessions.isEmpty()) {
+            leaveDriver();
+        }
+    }
+
+    private void leaveDriver() {
+        if (driver != null) {
             driver.removeWatcher(doorbell);
+            driver.waiters().remove(doorbell);
             driver = null;
         }
     }
@@ -98,9 +115,12 @@ public final class FetchSignal implements WakeSignal, AutoCloseable {
         }
     }
 
-    /** Call it after the connections have been closed. */
+    /**
+     * Call it after the connections have been closed. A full heap may have left one half attached, and the driver would
+     * fail on a closed doorbell.
+     */
     @Override
     public void close() {
-        CloseHelper.close(doorbell);
+        CloseHelper.closeAll(this::leaveDriver, doorbell);
     }
 }
