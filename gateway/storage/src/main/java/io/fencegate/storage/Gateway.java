@@ -47,7 +47,7 @@ public final class Gateway implements AutoCloseable {
     private Gateway(final GatewayConfig config, final Floor floor, final FailStop failStop) {
         this.config = config;
         this.floor = floor;
-        agents = new GatewayAgents(config, failStop, this::onBackgroundResponse);
+        agents = new GatewayAgents(config, failStop, this::onBackgroundResponse, true);
     }
 
     /**

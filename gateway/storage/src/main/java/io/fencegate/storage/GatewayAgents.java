@@ -69,6 +69,7 @@ public final class GatewayAgents implements AutoCloseable {
     private final Handover replays;
     private final FailStop failStop;
     private final Runnable onBackgroundResponse;
+    private final boolean mayRunDriver;
     private final Scheduler scheduler;
     private final List<SealKey> keys;
     private final Sealer sealer;
@@ -87,6 +88,16 @@ public final class GatewayAgents implements AutoCloseable {
      * @param onBackgroundResponse called when a background agent may have given the media driver something to send
      */
     public GatewayAgents(final GatewayConfig config, final FailStop failStop, final Runnable onBackgroundResponse) {
+        this(config, failStop, onBackgroundResponse, false);
+    }
+
+    /** With {@code mayRunDriver}, the replay agent runs a media driver in this process to send its responses. */
+    GatewayAgents(
+            final GatewayConfig config,
+            final FailStop failStop,
+            final Runnable onBackgroundResponse,
+            final boolean mayRunDriver) {
+        this.mayRunDriver = mayRunDriver;
         this.config = config;
         replays = new Handover(ReplayAgent.channelsMax(config.sessions()));
         this.failStop = failStop;
@@ -215,7 +226,7 @@ public final class GatewayAgents implements AutoCloseable {
         final ReplaySource source = new ReplaySource(
                         journal, files.directory(), files.freeFloorBytes(), bounds, errors, clock.nanoTime())
                 .restrictTo(config.scope().partition());
-        final ReaderWakeUps readers = new ReaderWakeUps(config.aeronDirectory(), onBackgroundResponse);
+        final ReaderWakeUps readers = new ReaderWakeUps(config.aeronDirectory(), onBackgroundResponse, mayRunDriver);
         final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, readers, clock);
         final SpinPhase spin = new SpinPhase(READER_SPIN_NS);
         final IdleStrategy idle = config.threading().admission().get();

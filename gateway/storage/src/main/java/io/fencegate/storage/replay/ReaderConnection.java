@@ -122,6 +122,10 @@ final class ReaderConnection {
         long result;
         do {
             result = channel.answers().offer(context.message, 0, WireLimits.HEADER_LENGTH + bodyLength);
+            if (result == Publication.ADMIN_ACTION && !isIpc) {
+                // The padding at the end of a term is a datagram too.
+                context.wakeUps.onUdpSent(1);
+            }
         } while (result == Publication.ADMIN_ACTION);
         if (result > 0) {
             onSent(bodyLength);
@@ -131,7 +135,8 @@ final class ReaderConnection {
 
     private void onSent(final int bodyLength) {
         if (!isIpc) {
-            context.wakeUps.onUdpSent(channel.answers(), WireLimits.HEADER_LENGTH + bodyLength);
+            final int length = WireLimits.HEADER_LENGTH + bodyLength;
+            context.wakeUps.onUdpSent(1 + length / channel.answers().maxPayloadLength());
             return;
         }
         if (follower != null) {

@@ -7,7 +7,8 @@ import io.fencegate.codecs.wakeup.LocalDriver;
 
 /**
  * Gets the replay agent's responses to their readers without waiting for a timer, and with few thread hand-offs. A
- * media driver in this process is run on the calling thread. For IPC, the driver is woken only to raise a limit.
+ * single gateway's media driver in this process is run on the calling thread. For IPC, the driver is woken only to
+ * raise a limit.
  *
  * <p>The replay agent's thread; does not allocate per response.
  */
@@ -24,11 +25,17 @@ public final class ReaderWakeUps implements AutoCloseable {
     private final DoorbellRinger conductor;
     private int datagramsDue;
 
-    /** {@code wakeDriver} wakes the thread that runs the media driver. */
-    public ReaderWakeUps(final String aeronDirectory, final Runnable wakeDriver) {
+    /**
+     * Connects to the running media driver in a directory.
+     *
+     * @param wakeDriver wakes the thread that runs the media driver
+     * @param mayRunDriver false on a member: the driver would also receive the other members' datagrams, which
+     *     allocates, and the consensus thread that sleeps on the sockets would miss them
+     */
+    public ReaderWakeUps(final String aeronDirectory, final Runnable wakeDriver, final boolean mayRunDriver) {
         this.aeronDirectory = aeronDirectory;
         this.wakeDriver = wakeDriver;
-        localDriver = LocalDriver.find(aeronDirectory).orElse(null);
+        localDriver = mayRunDriver ? LocalDriver.find(aeronDirectory).orElse(null) : null;
         conductor = new DoorbellRinger(DoorbellAddress.ofConductor(aeronDirectory));
         conductor.connect();
     }
@@ -44,8 +51,8 @@ public final class ReaderWakeUps implements AutoCloseable {
         }
     }
 
-    void onUdpSent(final ExclusivePublication responses, final int length) {
-        datagramsDue += 1 + length / responses.maxPayloadLength();
+    void onUdpSent(final int datagrams) {
+        datagramsDue += datagrams;
     }
 
     void onBackPressure() {

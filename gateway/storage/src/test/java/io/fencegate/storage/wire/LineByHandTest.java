@@ -627,6 +627,6 @@ class LineByHandTest {
     }
 
     private ReaderWakeUps wakeUps() {
-        return new ReaderWakeUps(fixture.config().aeronDirectory(), () -> {});
+        return new ReaderWakeUps(fixture.config().aeronDirectory(), () -> {}, true);
     }
 }
