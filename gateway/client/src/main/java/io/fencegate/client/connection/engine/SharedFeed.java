@@ -202,6 +202,8 @@ public final class SharedFeed implements RecordFeed {
                 Callbacks.runGuarded(lingering);
             }
         } while (loop.locked(this, SharedFeed::staysScheduled));
+        // The loop may sleep unarmed after a linger, or not know of a fetch that this thread left for its driver.
+        loop.idle().interruptSleep();
     }
 
     private void linger() {
@@ -210,9 +212,6 @@ public final class SharedFeed implements RecordFeed {
             pollBriefly(LINGER_NS);
         } finally {
             loop.idle().setFollowerPolling(false);
-            if (!hasNews) {
-                loop.idle().interruptSleep();
-            }
         }
     }
 
