@@ -312,11 +312,23 @@ public final class FetchLink implements AutoCloseable {
                     schedule(request);
                     send();
                 }
-                afterResponse(request, request.cursor().onResponse(message), verdict);
+                afterResponse(request, deliver(request, message), verdict);
                 // A reader that catches up overlaps the next fetch with its work. One at the tail delivers first.
                 if (request.cursor().isBehind()) {
                     send();
                 }
+            }
+        }
+
+        /** If the heap fills in mid-response, the consumer must still take what is queued, or no fetch may follow. */
+        private boolean deliver(final CursorRequest request, final FetchedMessage message) {
+            try {
+                return request.cursor().onResponse(message);
+            } catch (final OutOfMemoryError full) {
+                if (request.cursor().records().hasNext()) {
+                    request.onProgress();
+                }
+                throw full;
             }
         }
 

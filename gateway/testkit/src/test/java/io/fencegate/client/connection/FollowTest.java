@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -158,6 +159,39 @@ class FollowTest {
         }
         Await.until(() -> !isFull.get() && follower.completion().isDone());
         assertSame(planted, failureOf(follower.completion()));
+    }
+
+    @Test
+    void aFollowerContinuesWhenThreadsCanBeStartedAgain(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        final AtomicBoolean isExhausted = new AtomicBoolean();
+        final AtomicInteger refusals = new AtomicInteger();
+        // The connection's thread inherits this, and runs it whenever it creates a thread.
+        final ThreadLocal<Object> inherited = new InheritableThreadLocal<>() {
+            @Override
+            protected Object childValue(final Object parent) {
+                if (isExhausted.get()) {
+                    refusals.incrementAndGet();
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+                return parent;
+            }
+        };
+        final AtomicInteger received = new AtomicInteger();
+        inherited.set(new Object());
+        try (FencegateConnection starved = FencegateConnection.connect(kit.url())) {
+            inherited.remove();
+            starved.follow("threads", 0, record -> received.incrementAndGet());
+            isExhausted.set(true);
+            try (HeldLock held = gate.lock("threads").acquire()) {
+                // More than a cursor fetches ahead of its consumer.
+                held.writeAtomic(Collections.nCopies(200, new byte[1024]));
+                Await.until(() -> refusals.get() > 2);
+            } finally {
+                isExhausted.set(false);
+            }
+            Await.until(() -> received.get() == 200);
+        }
     }
 
     @Test

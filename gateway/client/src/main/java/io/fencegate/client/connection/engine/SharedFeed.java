@@ -183,10 +183,18 @@ public final class SharedFeed implements RecordFeed {
             owner.onRecords();
             LockSupport.unpark(waiter);
         }
-        if (!isScheduled && isDue()) {
-            loop.callbacks().execute(delivery);
-            isScheduled = true;
+        if (!tryScheduleDelivery()) {
+            owner.onDeliveryRefused();
         }
+    }
+
+    /** Returns false if the consumer is due to run, but there is no memory for its thread. */
+    boolean tryScheduleDelivery() {
+        if (isScheduled || !isDue()) {
+            return true;
+        }
+        isScheduled = loop.callbacks().tryExecute(delivery);
+        return isScheduled;
     }
 
     private boolean isDue() {

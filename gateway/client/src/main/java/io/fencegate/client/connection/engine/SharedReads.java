@@ -24,6 +24,7 @@ public final class SharedReads implements Task {
     private boolean isDetached;
     private boolean hasProgress;
     private boolean isSignalled;
+    private boolean isDeliveryOwed;
 
     public SharedReads(final ClientLoop loop) {
         this.loop = loop;
@@ -99,8 +100,16 @@ public final class SharedReads implements Task {
         hasProgress |= !isSignalled;
     }
 
+    /** The duty cycles try again, because a cursor that is full or has ended gets no further response. */
+    void onDeliveryRefused() {
+        isDeliveryOwed = true;
+    }
+
     @Override
     public boolean work(final long nowNs) {
+        if (isDeliveryOwed) {
+            isDeliveryOwed = !feeds.stream().allMatch(SharedFeed::tryScheduleDelivery);
+        }
         if (isDetached && !loop.isReconnecting() && !(feeds.isEmpty() && listings.isEmpty())) {
             final FetchLinks links = loop.client().fetchLinks();
             feeds.forEach(feed -> links.of(feed.request().resource()).add(feed.request()));
