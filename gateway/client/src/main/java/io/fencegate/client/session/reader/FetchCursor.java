@@ -172,13 +172,19 @@ public final class FetchCursor {
                 || response.recordOffset() != received.offset) {
             return false;
         }
+        int queuedLength = 0;
         for (ahead.set(received); response.nextRecord(); ahead.offset++) {
+            queuedLength += RecordQueue.entryLength(response.payloadLength());
             ahead.generation = response.recordGeneration();
             ahead.position = response.position();
         }
         response.rewind();
         if (ahead.offset == received.offset || ahead.offset >= Math.min(offsetEnd, response.offsetNext())) {
             return false;
+        }
+        if (records.readyLength() <= READY_LENGTH_MAX) {
+            // The queue grows now, and not long after warm-up, when both responses first arrive in one poll.
+            records.reserve(2 * queuedLength);
         }
         requested = ahead;
         isInFlight = false;

@@ -64,7 +64,8 @@ public final class RecordQueue {
         return payload;
     }
 
-    private void reserve(final int length) {
+    /** Makes room for this many more bytes of entries. */
+    void reserve(final int length) {
         if (tail + length <= buffer.capacity()) {
             return;
         }
@@ -79,7 +80,7 @@ public final class RecordQueue {
         head = 0;
     }
 
-    private static int entryLength(final int payloadLength) {
+    static int entryLength(final int payloadLength) {
         return HEAD_LENGTH + BitUtil.align(payloadLength, Long.BYTES);
     }
 

@@ -86,6 +86,24 @@ class FetchCursorTest {
     }
 
     @Test
+    void theQueueDoesNotGrowLateWhenTwoResponsesFirstArriveTogether() {
+        for (int i = 0; i < 5; i++) {
+            resource.append("r");
+        }
+        resource.countMax = 1;
+        final FetchCursor cursor = follow(0);
+        fetch(cursor);
+        readAhead(cursor);
+        assertEquals(List.of("1=r"), drain(cursor));
+        final int capacity = cursor.records().buffer().capacity();
+
+        readAhead(cursor);
+        cursor.onResponse(resource.respond(cursor, Verdict.FOUND));
+        assertEquals(List.of("2=r", "3=r"), drain(cursor));
+        assertEquals(capacity, cursor.records().buffer().capacity());
+    }
+
+    @Test
     void aBatchIsDeliveredOnlyWhole() {
         resource.append("a", "b", "c");
         resource.countMax = 2;
@@ -263,6 +281,13 @@ class FetchCursorTest {
     private List<String> fetch(final FetchCursor cursor) {
         resource.serve(cursor);
         return drain(cursor);
+    }
+
+    private void readAhead(final FetchCursor cursor) {
+        final FetchResponse response = resource.respond(cursor, Verdict.FOUND);
+        assertTrue(cursor.tryReadAhead(response));
+        cursor.onSent();
+        cursor.onResponse(response);
     }
 
     private static List<String> drain(final FetchCursor cursor) {
