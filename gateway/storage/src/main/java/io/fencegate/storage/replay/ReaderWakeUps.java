@@ -19,6 +19,9 @@ public final class ReaderWakeUps implements AutoCloseable {
     /** Another thread's duty cycle takes a few microseconds. */
     private static final int FLUSH_ATTEMPTS_MAX = 200;
 
+    /** A whole response at the MTU of a local client. The driver's thread sends the rest. */
+    private static final int DATAGRAMS_MAX = 10;
+
     private final String aeronDirectory;
     private final Runnable wakeDriver;
     private final LocalDriver localDriver;
@@ -60,9 +63,16 @@ public final class ReaderWakeUps implements AutoCloseable {
         wakeDriver.run();
     }
 
-    /** Sends the datagrams of a duty cycle. The driver sends one for each connection in each of its own. */
+    /**
+     * Sends the datagrams of a duty cycle. The driver sends one for each connection in each of its own. Flow control
+     * may hold back a part of several, so the driver is then woken too.
+     */
     void flush() {
-        if (datagramsDue > 1 || datagramsDue == 1 && !tryFlush()) {
+        boolean isSent = true;
+        for (int i = 0; i < Math.min(datagramsDue, DATAGRAMS_MAX) && isSent; i++) {
+            isSent = tryFlush();
+        }
+        if (!isSent || datagramsDue > 1) {
             wakeDriver.run();
         }
         datagramsDue = 0;

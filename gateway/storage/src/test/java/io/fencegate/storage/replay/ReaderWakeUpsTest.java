@@ -65,13 +65,14 @@ class ReaderWakeUpsTest {
     }
 
     @Test
-    void aSingleGatewaySendsOneDatagramItselfAndWakesTheDriverForMore() {
+    void aSingleGatewaySendsItselfAndWakesTheDriverOnlyForSeveralDatagrams() {
         try (ReaderWakeUps readers = new ReaderWakeUps(directory.toString(), wakeUps::incrementAndGet, true)) {
             readers.onUdpSent(1);
             readers.onUdpSent(1);
             readers.flush();
             assertEquals(1, wakeUps.get());
 
+            cyclesOnCaller.set(0);
             while (cyclesOnCaller.get() == 0) {
                 final int before = wakeUps.get();
                 readers.onUdpSent(1);
