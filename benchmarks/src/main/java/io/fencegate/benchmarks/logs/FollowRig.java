@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.logs;
 
+import java.util.concurrent.TimeUnit;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.LogLoad;
@@ -12,6 +13,9 @@ import java.util.Map;
 
 /** The time from the start of a write to a follower's handler, against Redis's {@code XADD} and {@code XREAD BLOCK}. */
 final class FollowRig extends LogRig {
+    /** One record at a time makes few calls, so the JIT compilers of client and server need this long on two cores. */
+    private static final int WARM_UP_MS = 6_000;
+
     FollowRig(final Path home) {
         super(home, "follow", "latency from write to follower, against Redis XREAD BLOCK");
     }
@@ -25,6 +29,12 @@ final class FollowRig extends LogRig {
         final LoadProcess redis = testbed.redis();
         final Map<Testbed.Subject, LogLoad> loads = testbed.subjects(testbed.server(), subject -> subject);
         final long blockNs = blockNs(run);
+        final long warmUpNs = TimeUnit.MILLISECONDS.toNanos(size(run, 20, WARM_UP_MS, WARM_UP_MS));
+        run.tell("warming up");
+        for (final LogLoad load : loads.values()) {
+            load.follow(warmUpNs, 0);
+        }
+        redis.block("follow", warmUpNs, 0);
         final List<Measure> rows = new ArrayList<>();
         for (final int rate : RATES) {
             final String what = "write to follower, p50, " + describeRate(rate);
