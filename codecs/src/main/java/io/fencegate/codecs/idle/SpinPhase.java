@@ -3,7 +3,8 @@ package io.fencegate.codecs.idle;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The first part of a wait, in which a thread keeps its core: it spins for a few microseconds and then yields.
+ * The first part of a wait, in which a thread keeps its core: it spins for a few microseconds and then yields. It
+ * yields at once while another thread waits for the core, because that may be the one that it waits for.
  *
  * <p>Not thread-safe; does not allocate.
  */
@@ -29,7 +30,7 @@ public final class SpinPhase {
         if (waitedNs >= lengthNs) {
             return false;
         }
-        if (waitedNs >= SPIN_NS && budget.tryYield()) {
+        if ((waitedNs >= SPIN_NS || budget.isCoreShared()) && budget.tryYield()) {
             return true;
         }
         Thread.onSpinWait();

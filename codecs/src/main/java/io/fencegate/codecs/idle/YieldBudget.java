@@ -10,6 +10,9 @@ import org.agrona.concurrent.NanoClock;
  * <p>Not thread-safe; does not allocate.
  */
 final class YieldBudget {
+    /** A yield that takes longer has let another thread run. */
+    static final long SWITCH_NS = TimeUnit.MICROSECONDS.toNanos(3);
+
     /** A yield that takes longer has cost a time slice. */
     static final long SLOW_YIELD_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
@@ -27,11 +30,17 @@ final class YieldBudget {
     private final Runnable yielding;
     private long yieldAgainNs;
     private int debt;
+    private boolean isCoreShared;
 
     YieldBudget(final NanoClock clock, final Runnable yielding) {
         this.clock = clock;
         this.yielding = yielding;
         yieldAgainNs = clock.nanoTime();
+    }
+
+    /** Returns whether another thread was waiting for this core at the last yield. */
+    boolean isCoreShared() {
+        return isCoreShared;
     }
 
     /** Returns false, without yielding, while yields are too slow. */
@@ -42,6 +51,7 @@ final class YieldBudget {
         }
         yielding.run();
         final long nowNs = clock.nanoTime();
+        isCoreShared = nowNs - startNs > SWITCH_NS;
         debt = nowNs - startNs > SLOW_YIELD_NS ? Math.min(debt + SLOW_YIELD_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
         if (debt == DEBT_MAX) {
             yieldAgainNs = nowNs + SUSPENSION_NS;
