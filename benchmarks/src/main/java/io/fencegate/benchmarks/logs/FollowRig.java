@@ -1,6 +1,5 @@
 package io.fencegate.benchmarks.logs;
 
-import java.util.concurrent.TimeUnit;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.LogLoad;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The time from the start of a write to a follower's handler, against Redis's {@code XADD} and {@code XREAD BLOCK}. */
 final class FollowRig extends LogRig {
