@@ -111,9 +111,9 @@ public final class FenceLog implements AutoCloseable {
     }
 
     /**
-     * Removes the new file of a start whose checkpoint could not be written, and returns the error to report. After an
-     * upgrade the checkpoint is longer, and may not fit in the space that the earlier release reserved. That release
-     * would refuse the file, and without it can still start.
+     * Returns the error for a start whose checkpoint could not be written. After an upgrade the checkpoint is longer,
+     * and may not fit in the space that the earlier release reserved. That release would refuse the new log file, so
+     * it is then removed. Otherwise it stays, as the space that is reserved for the next start.
      */
     private static UncheckedIOException abandonStart(
             final JournalDirectory directory,
@@ -121,7 +121,7 @@ public final class FenceLog implements AutoCloseable {
             final FenceLedger table,
             final UncheckedIOException cause)
             throws IOException {
-        if (directory.checkpointLast() < number && Files.notExists(directory.fenceLog(number + 1))) {
+        if (isUpgradePending(directory) && Files.notExists(directory.fenceLog(number + 1))) {
             Files.deleteIfExists(directory.fenceLog(number));
         }
         return new UncheckedIOException(
@@ -129,6 +129,16 @@ public final class FenceLog implements AutoCloseable {
                         + " lengthMax=" + (long) table.size() * JournalLimits.RESOURCE_LENGTH_MAX
                         + "; if the disk is full, free that many bytes and start again",
                 cause.getCause());
+    }
+
+    private static boolean isUpgradePending(final JournalDirectory directory) throws IOException {
+        final long last = directory.checkpointLast();
+        if (last == 0) {
+            return false;
+        }
+        try (CheckpointFile checkpoint = CheckpointFile.open(directory.checkpoint(last))) {
+            return !checkpoint.hasOffsets();
+        }
     }
 
     private static long numberNext(final JournalDirectory directory) throws IOException {
