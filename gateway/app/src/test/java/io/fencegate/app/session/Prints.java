@@ -9,8 +9,9 @@ final class Prints {
     static final String LEFT_OUT = "...";
 
     /** What is said only when a machine is slow. */
-    private static final Pattern IMPATIENT = Pattern.compile(
-            "(\\S+Z INFO )?fencegate: (waiting for|\\w+ is still starting|the lease may expire soon).*");
+    private static final Pattern IMPATIENT =
+            Pattern.compile("(\\S+Z INFO )?fencegate: (waiting for|\\w+ is still starting|the lease may expire soon"
+                    + "|(reading|verifying) the journal: dir=|copying the backup).*");
 
     /** A row of sequencer status: how far the node is, and of how many clients it knows by now. */
     private static final Pattern NODE = Pattern.compile("^\\d ROLE ");

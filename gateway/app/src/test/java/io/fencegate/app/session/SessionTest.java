@@ -57,6 +57,14 @@ class SessionTest {
     }
 
     @Test
+    void progressOnASlowMachineDoesNotCount() {
+        assertEquals(
+                List.of("fencegate: the journal is damaged"),
+                Prints.lasting("fencegate: verifying the journal: dir=/a\nfencegate: reading the journal: dir=/a\n"
+                        + "fencegate: copying the backup\nfencegate: the journal is damaged\n"));
+    }
+
+    @Test
     void whatDiffersFromRunToRunDoesNotCountAndTheRestDoes() {
         final List<String> page = List.of("token=1 (0/1) clientId=60259f1227e82f3a remaining=29001ms", "...", "end");
 
