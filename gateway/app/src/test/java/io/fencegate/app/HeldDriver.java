@@ -14,6 +14,7 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 final class HeldDriver implements AutoCloseable {
     private final MappedByteBuffer mapped;
     private final ManyToOneRingBuffer commands;
+    private long lastClaimPosition;
 
     HeldDriver(final String aeronDirectory) {
         mapped = IoUtil.mapExistingFile(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), "cnc");
@@ -24,6 +25,18 @@ final class HeldDriver implements AutoCloseable {
     /** Holds it up unless it already is. */
     boolean holdUp() {
         return !isFree() || commands.tryClaim(1, Long.BYTES) > 0;
+    }
+
+    /**
+     * Keeps a second claim behind the one that holds the driver up. The driver times them out one after the other, so a
+     * command waits for a whole timeout whenever it comes. Call it again in each timeout.
+     */
+    boolean holdUpForAWholeTimeout() {
+        while (commands.consumerPosition() >= lastClaimPosition) {
+            lastClaimPosition = commands.producerPosition();
+            commands.tryClaim(1, Long.BYTES);
+        }
+        return true;
     }
 
     /** Whether it has heard everything that was said to it. */

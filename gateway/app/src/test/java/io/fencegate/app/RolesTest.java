@@ -117,9 +117,11 @@ class RolesTest {
             try (HeldDriver held = new HeldDriver(aeronDirectory);
                     Spawned gateway = role("gateway", "--floor", "0", "--set", "aeron.driver.timeout=3000")) {
                 Await.until(
-                        () -> held.holdUp() && gateway.err().contains("the media driver is running but not responding"),
+                        () -> held.holdUpForAWholeTimeout()
+                                && gateway.err().contains("the media driver is running but not responding"),
                         () -> "the gateway does not say why it waits");
                 assertReady(gateway);
+                Await.until(held::isFree, () -> "the driver does not go on");
 
                 open(aeronDirectory, "orders", 1, held::holdUp);
                 Await.until(held::isFree, () -> "the driver does not go on");
