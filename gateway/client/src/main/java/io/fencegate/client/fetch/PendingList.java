@@ -57,6 +57,12 @@ public final class PendingList {
         partitions.forEach(request -> links.get(request.partition().index()).add(request));
     }
 
+    /** Lists only one partition, on the links of a client that knows no other gateway than that partition's. */
+    public void attachOnly(final FetchLinks links, final Partition partition) {
+        partitions = List.of(new PageRequest(partition, prefix, after, limit));
+        links.get(0).add(partitions.get(0));
+    }
+
     public void detach() {
         partitions.forEach(LinkRequest::detach);
     }

@@ -1,11 +1,16 @@
 package io.fencegate.verification.combined.client;
 
+import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LogReader;
 import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.fetch.PendingList;
+import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.log.Offsets;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.model.OffsetRecord;
+import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.system.Product;
 import java.util.ArrayList;
@@ -54,10 +59,25 @@ record OffsetView(List<OffsetRecord> records, long offsetNext, boolean isRefused
         return Optional.of(all);
     }
 
+    /** The client knows one partition, which may be a restored backup, so its own {@code list} would be refused. */
     private static List<ResourceInfo> list(final FencegateClient client, final String name) {
-        return client.list(name).stream()
-                .filter(info -> info.name().equals(name))
-                .toList();
+        final PendingList list = new PendingList(name, "", Integer.MAX_VALUE);
+        final CallTimer timer = new CallTimer(client::poll);
+        timer.begin(ClientConfig.CALL_TIMEOUT_DEFAULT_NS);
+        list.attachOnly(
+                client.fetchLinks(),
+                new Partition(Partition.indexOf(name, PartitionModel.COUNT), PartitionModel.COUNT));
+        try {
+            while (!list.isEnded()) {
+                if (timer.isOver()) {
+                    throw list.unreachable();
+                }
+                timer.idle(0);
+            }
+        } finally {
+            list.detach();
+        }
+        return list.result().stream().filter(info -> info.name().equals(name)).toList();
     }
 
     private static OffsetView read(final FencegateClient client, final String name, final long offset) {
