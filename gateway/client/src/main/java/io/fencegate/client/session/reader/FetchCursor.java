@@ -169,6 +169,7 @@ public final class FetchCursor {
         if (!isVerified
                 || loading != Loading.NO
                 || response.verdict() != Verdict.FOUND
+                || response.incarnation() != incarnation
                 || response.recordOffset() != received.offset) {
             return false;
         }

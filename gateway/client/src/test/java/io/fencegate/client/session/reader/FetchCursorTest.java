@@ -71,6 +71,20 @@ class FetchCursorTest {
         assertEquals(List.of("1=b", "2=c"), drain(cursor));
     }
 
+    /** Without the incarnation, a gateway cannot verify a cursor whose last record has been trimmed. */
+    @Test
+    void aFollowerOfANewResourceLearnsItsIncarnationBeforeItReadsAhead() {
+        final FetchCursor cursor = follow(0);
+        assertEquals(List.of(), fetch(cursor));
+        resource.append("a");
+        resource.append("b");
+        resource.countMax = 1;
+        final FetchResponse first = resource.respond(cursor, Verdict.FOUND);
+        assertFalse(cursor.tryReadAhead(first));
+        cursor.onResponse(first);
+        assertEquals(first.incarnation(), cursor.incarnation());
+    }
+
     @Test
     void readingAheadSkipsNothingIfTheConnectionIsLostBeforeTheResponseIsQueued() {
         resource.append("a");
