@@ -166,17 +166,7 @@ class FollowTest {
             throws Exception {
         final AtomicBoolean isExhausted = new AtomicBoolean();
         final AtomicInteger refusals = new AtomicInteger();
-        // The connection's thread inherits this, and runs it whenever it creates a thread.
-        final ThreadLocal<Object> inherited = new InheritableThreadLocal<>() {
-            @Override
-            protected Object childValue(final Object parent) {
-                if (isExhausted.get()) {
-                    refusals.incrementAndGet();
-                    throw new OutOfMemoryError("unable to create native thread");
-                }
-                return parent;
-            }
-        };
+        final ThreadLocal<Object> inherited = threadLimit(isExhausted, refusals);
         final AtomicInteger received = new AtomicInteger();
         inherited.set(new Object());
         try (FencegateConnection starved = FencegateConnection.connect(kit.url())) {
@@ -192,6 +182,38 @@ class FollowTest {
             }
             Await.until(() -> received.get() == 200);
         }
+    }
+
+    @Test
+    void aFollowerEndsWithAConnectionThatClosedWhileNoThreadCouldStart(final EmbeddedFencegate kit) {
+        final AtomicBoolean isExhausted = new AtomicBoolean();
+        final AtomicInteger refusals = new AtomicInteger();
+        final ThreadLocal<Object> inherited = threadLimit(isExhausted, refusals);
+        final Follower follower;
+        inherited.set(new Object());
+        try (FencegateConnection starved = FencegateConnection.connect(kit.url())) {
+            inherited.remove();
+            follower = starved.follow("threads-closed", 0, record -> {});
+            isExhausted.set(true);
+        } finally {
+            isExhausted.set(false);
+        }
+
+        assertInstanceOf(IllegalStateException.class, failureOf(follower.completion()));
+    }
+
+    /** The connection's thread inherits this, and runs it whenever it creates a thread. */
+    private static ThreadLocal<Object> threadLimit(final AtomicBoolean isExhausted, final AtomicInteger refusals) {
+        return new InheritableThreadLocal<>() {
+            @Override
+            protected Object childValue(final Object parent) {
+                if (isExhausted.get()) {
+                    refusals.incrementAndGet();
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+                return parent;
+            }
+        };
     }
 
     @Test

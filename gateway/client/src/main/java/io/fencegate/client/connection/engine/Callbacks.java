@@ -64,6 +64,11 @@ public final class Callbacks {
         concurrent.execute(callback);
     }
 
+    /** Like {@link #execute}, but waits in the background until there is memory for a thread. */
+    void executeEventually(final Runnable callback) {
+        concurrent.executeEventually(callback);
+    }
+
     /** Like {@link #execute}, but returns false if there is no memory for a thread. */
     boolean tryExecute(final Runnable callback) {
         try {

@@ -34,6 +34,12 @@ final class ConcurrentCallbacks {
         pending.add(callback);
     }
 
+    /** Like {@link #execute}, but if no thread can be started, {@link #supervise} starts one later. */
+    synchronized void executeEventually(final Runnable callback) {
+        pending.add(callback);
+        supervise();
+    }
+
     /** Starts a worker if callbacks are pending and there is memory for it. Returns whether any are pending. */
     synchronized boolean supervise() {
         if (pending.isEmpty()) {

@@ -175,6 +175,11 @@ public final class SharedFeed implements RecordFeed {
     void onClosing() {
         isConnectionClosed = true;
         onChange();
+        if (!isScheduled && isDue()) {
+            // No duty cycle is left to try again.
+            loop.callbacks().executeEventually(delivery);
+            isScheduled = true;
+        }
     }
 
     private void onChange() {
