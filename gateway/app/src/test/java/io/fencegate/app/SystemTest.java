@@ -138,6 +138,10 @@ class SystemTest {
         final InProcess all = call("", "list", "paged/", "--limit", "2", "--json");
         assertEquals(2, all.out().lines().count(), all.out());
         assertFalse(all.err().contains("more resources"), all.err());
+
+        call("x\n", "write", "paged/0 x", "--ticket", acquired("paged/0 x"));
+        final String advice = call("", "list", "paged/", "--limit", "1").err();
+        assertTrue(advice.contains("continue with --after and the last name, as --json gives it"), advice);
         assertTrue(call("", "list", "x".repeat(129)).err().contains("invalid prefix"));
     }
 

@@ -10,6 +10,7 @@ import io.fencegate.client.log.ResourceInfo;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Option;
         })
 public final class ListCommand extends ClientCommand {
     private static final String ROW = "%-32s  %10s  %10s  %12s  %-4s  %-28s  %s";
+
+    /** A name that can be pasted into a command as it is printed. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w/:.-]*");
 
     @Mixin
     private PrefixArgument prefix;
@@ -72,9 +76,11 @@ public final class ListCommand extends ClientCommand {
         }
         resources.stream().limit(limit).forEach(this::print);
         if (resources.size() > limit) {
+            final String last = resources.get(limit - 1).name();
+            final String start = PLAIN_NAME.matcher(last).matches() ? last : "and the last name, as --json gives it";
             terminal()
                     .printNotice("the list ends at --limit " + limit + ", but more resources follow; continue with"
-                            + " --after " + resources.get(limit - 1).name());
+                            + " --after " + start);
         }
         return ExitCode.DONE.code();
     }
