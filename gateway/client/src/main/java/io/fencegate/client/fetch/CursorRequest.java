@@ -78,13 +78,15 @@ public final class CursorRequest extends LinkRequest {
                     known.journalId(), known.generation(), found.journalId(), found.generation());
         }
         final String check = cursor.failedCheck().isEmpty() ? "" : " detectedBy=client check=" + cursor.failedCheck();
+        // A negative offset stands for a start that the gateway has not resolved.
+        final String offset = cursor.recordOffset() < 0 ? "" : "offset=" + cursor.recordOffset();
         return switch (cursor.failure()) {
             case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), loadsSnapshots);
             case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.recordOffset());
             case OFFSET_MISMATCH ->
                 new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
             case CORRUPT_PAYLOAD ->
-                new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "offset=" + cursor.recordOffset() + check);
+                new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, (offset + check).strip());
             default -> new RefusedException(cursor.failure(), resource, 0, "");
         };
     }
