@@ -5,6 +5,8 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.JobsRig;
+import io.fencegate.benchmarks.peers.JobsSize;
 import io.fencegate.benchmarks.peers.PeersRig;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.ReplicatedRig;
@@ -32,7 +34,9 @@ import picocli.CommandLine.Parameters;
                     + " Fencegate runs in its own process with the laptop and pinned profiles."
                     + " Writes are sent back to back, and at 200 per second.",
             "With --replicated, every system has three members and syncs each write. Blocking and pipelined"
-                    + " writes are measured, and no locks."
+                    + " writes are measured, and no locks.",
+            "With --jobs, whole jobs such as lock, write and unlock are compared with Redis and Valkey, and a contended"
+                    + " lock with etcd and ZooKeeper."
         },
         footer = {
             "",
@@ -49,11 +53,15 @@ final class PeersCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options;
 
+    @Mixin
+    private JobOptions jobs;
+
     @Parameters(
             arity = "0..*",
             paramLabel = "NAME",
-            description = "Systems to compare with: redis, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
-                    + "; with --replicated: echo, etcd, zookeeper (default: all).")
+            description = "Systems to compare with: redis, valkey, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
+                    + "; with --replicated: echo, etcd, zookeeper; with --jobs: redis, valkey, etcd, zookeeper"
+                    + " (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -90,8 +98,8 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--install",
             description =
-                    "First install the peers: Debian packages with apt-get, which needs root, and libraries from Maven"
-                            + " Central.")
+                    "First install the peers: Debian packages with apt-get, which needs root, Valkey with micromamba,"
+                            + " and libraries from Maven Central.")
     private boolean isInstall;
 
     PeersCommand(final Terminal terminal, final Interruption interruption) {
@@ -111,19 +119,27 @@ final class PeersCommand implements Callable<Integer> {
         }
         final Sheet sheet = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
         final PeersSize size = PeersSize.of(chosen, writers(), length, seconds);
-        final Sheet.Measuring rig =
-                isReplicated ? ReplicatedRig.of(home, size, windows())::run : PeersRig.of(home, size)::run;
         sheet.measure(
                 "peers",
                 Effort.FULL,
                 Idling.fitting(sheet.cores()),
-                rig,
+                rig(home, size),
                 (outcome, reason) -> List.of(new Measure(
                         "", "the comparison with peers", Goal.reported(), outcome, List.of(), List.of(reason))));
         return sheet.show(tables -> tables.get(PeersRig.CHART));
     }
 
+    private Sheet.Measuring rig(final Path home, final PeersSize size) {
+        if (jobs.isChosen()) {
+            return JobsRig.of(home, jobs.size(size))::run;
+        }
+        return isReplicated ? ReplicatedRig.of(home, size, windows())::run : PeersRig.of(home, size)::run;
+    }
+
     private List<String> known() {
+        if (jobs.isChosen()) {
+            return JobsSize.allPeers();
+        }
         return isReplicated ? ReplicatedRig.names() : PeersSize.allNames();
     }
 
@@ -136,11 +152,11 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private void check() {
-        for (final String name : names) {
-            if (!known().contains(name)) {
-                throw options.wrong("no such peer: " + name + "; choose one of: " + String.join(", ", known()));
-            }
+        if (jobs.isChosen() && (isReplicated || writers != null)) {
+            throw options.wrong("--jobs cannot be combined with --replicated or --writers");
         }
+        jobs.check(options);
+        options.checkAmong("peer", names, known());
         if (windows != null && !isReplicated) {
             throw options.wrong("--window needs --replicated");
         }

@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.report.Environment;
 import io.fencegate.benchmarks.report.ResultsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,6 +73,15 @@ final class RunOptions {
     void check(final String option, final long value, final long min, final long max) {
         if (value < min || value > max) {
             throw wrong(option + "=" + value + " is out of range: " + min + " to " + max);
+        }
+    }
+
+    /** Refuses a name that is not known. */
+    void checkAmong(final String kind, final List<String> names, final List<String> known) {
+        for (final String name : names) {
+            if (!known.contains(name)) {
+                throw wrong("no such " + kind + ": " + name + "; choose one of: " + String.join(", ", known));
+            }
         }
     }
 

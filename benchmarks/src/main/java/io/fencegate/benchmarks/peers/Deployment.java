@@ -39,7 +39,7 @@ final class Deployment implements AutoCloseable {
             addClient(
                     "Fencegate " + profile + " IPC, FencedLock",
                     ConnectionPeer.class,
-                    CommonContext.IPC_CHANNEL,
+                    server.ipcUrl(),
                     directory.resolve("connection"));
         } catch (final IOException | RuntimeException ex) {
             close();
@@ -63,10 +63,10 @@ final class Deployment implements AutoCloseable {
     }
 
     private void addClient(
-            final String name, final Class<? extends Peer> adapter, final String channel, final Path directory)
+            final String name, final Class<? extends Peer> adapter, final String address, final Path directory)
             throws IOException {
         final List<String> command =
-                Programs.ownJava(adapter, server.endpointsFile().toString(), channel);
+                Programs.ownJava(adapter, server.endpointsFile().toString(), address);
         final List<String> placed = server.spins()
                 ? PinnedLayout.besideServer(command, Programs.ofMachine().find("taskset"))
                 : command;

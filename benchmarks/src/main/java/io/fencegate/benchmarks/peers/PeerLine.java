@@ -56,7 +56,7 @@ record PeerLine(
                     100 * samples.stream().mapToDouble(cores).average().orElse(0));
         }
 
-        private String cpuNote() {
+        String cpuNote() {
             return "CPU of " + title + ": server " + cpuPercent(Sample::serverCores) + " %, clients "
                     + cpuPercent(Sample::clientCores) + " %";
         }

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.PeerServer;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,21 @@ record PeerSystem(
         boolean isQuickStart) {
     PeerSystem {
         writes = Map.copyOf(writes);
+    }
+
+    /** Returns what is not installed and how to install it, or null. */
+    String missing(final Libraries libraries) {
+        final String program = server.missing();
+        if (program == null && libraries.classPathOf(name) != null) {
+            return null;
+        }
+        return (program == null ? "no client library in benchmarks/target/peers/" + name : program)
+                + "; install: benchmarks/peers/install " + name;
+    }
+
+    /** Returns the same system with another adapter. */
+    PeerSystem withAdapter(final String mainClass) {
+        return new PeerSystem(name, title, mainClass, server, writes, unlike, lock, isQuickStart);
     }
 
     /** The classes that it has, weaker first. */

@@ -31,7 +31,8 @@ final class PeerSystems {
      */
     static List<PeerSystem> all(final Programs programs, final Libraries libraries) {
         return List.of(
-                redis(programs),
+                redis("redis", "Redis", programs),
+                redis("valkey", "Valkey", programs),
                 postgresql(programs),
                 etcd(programs),
                 zookeeper(libraries),
@@ -39,12 +40,22 @@ final class PeerSystems {
                 bookkeeper(libraries));
     }
 
-    private static PeerSystem redis(final Programs programs) {
+    /** The peers of whole jobs. Redis and Valkey append each write to a stream there, and grant locks. */
+    static List<PeerSystem> ofJobs(final Programs programs, final Libraries libraries) {
+        final String streams = "io.fencegate.benchmarks.peers.redis.RedisStreamPeer";
+        return List.of(
+                redis("redis", "Redis", programs).withAdapter(streams),
+                redis("valkey", "Valkey", programs).withAdapter(streams),
+                etcd(programs),
+                zookeeper(libraries));
+    }
+
+    private static PeerSystem redis(final String name, final String title, final Programs programs) {
         return new PeerSystem(
-                "redis",
-                "Redis",
+                name,
+                title,
                 "io.fencegate.benchmarks.peers.redis.RedisPeer",
-                new RedisServer(programs),
+                new RedisServer(programs, name + "-server"),
                 Map.of(
                         PAGE_CACHE, "EVALSHA compare and HSET, appendfsync everysec",
                         SYNCED, "EVALSHA compare and HSET, appendfsync always"),

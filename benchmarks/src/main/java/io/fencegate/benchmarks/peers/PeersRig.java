@@ -59,7 +59,7 @@ public final class PeersRig implements Rig {
                 Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
         return new PeersRig(
                 size,
-                PeerSystems.all(Programs.ofMachine(), libraries),
+                PeerSystems.all(Programs.ofCheckout(home), libraries),
                 libraries,
                 List.of(home.resolve("fencegate").toAbsolutePath().toString()));
     }
@@ -116,12 +116,7 @@ public final class PeersRig implements Rig {
             return "its server takes too long to start for a smoke run; measure: ./fencegate bench peers "
                     + system.name();
         }
-        final String server = system.server().missing();
-        if (server == null && libraries.classPathOf(system.name()) != null) {
-            return null;
-        }
-        return (server == null ? "no client library in benchmarks/target/peers/" + system.name() : server)
-                + "; install: benchmarks/peers/install " + system.name();
+        return system.missing(libraries);
     }
 
     private void measure(

@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.peers.load;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
@@ -19,6 +20,13 @@ public record Block(long elapsedNs, Histogram histogram) {
     /** An empty histogram as all blocks have it. @return up to two minutes */
     public static Histogram emptyHistogram() {
         return new Histogram(NANOS_MAX, DIGITS);
+    }
+
+    /** Returns the sum of blocks that ran at the same time. */
+    public static Block together(final List<Block> blocks) {
+        final Histogram all = emptyHistogram();
+        blocks.forEach(block -> all.add(block.histogram));
+        return new Block(blocks.stream().mapToLong(Block::elapsedNs).max().orElseThrow(), all);
     }
 
     /** How many exchanges there were. @return a count */

@@ -71,10 +71,14 @@ public final class LockLoad implements AutoCloseable {
     }
 
     private void rise(final long grant) {
-        if (grant <= highest) {
-            throw new WrongReplyException("a later grant is not higher: grant=" + grant + " before=" + highest);
-        }
+        checkRises(grant, highest);
         highest = grant;
+    }
+
+    static void checkRises(final long grant, final long before) {
+        if (grant <= before) {
+            throw new WrongReplyException("a later grant is not higher: grant=" + grant + " before=" + before);
+        }
     }
 
     @Override

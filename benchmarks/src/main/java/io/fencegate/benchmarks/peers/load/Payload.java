@@ -32,6 +32,16 @@ final class Payload {
         return bytes;
     }
 
+    /** Checks that a resource ends with the latest message and, if the peer keeps records, has one of each message. */
+    void checkStored(final PeerClient client, final String resource) throws Exception {
+        check(client.read(resource));
+        final long records = client.records(resource).orElse(number);
+        if (records != number) {
+            throw new WrongReplyException("the records are not the acknowledged writes: resource=" + resource
+                    + " writes=" + number + " records=" + records);
+        }
+    }
+
     /** Whether the peer holds the message of this moment. */
     void check(final byte[] read) {
         if (!Arrays.equals(bytes, read)) {

@@ -13,6 +13,14 @@ public interface Peer extends AutoCloseable {
      */
     PeerClient connect() throws Exception;
 
+    /**
+     * Returns a client for one more thread of an application. Such clients share one connection if the library's
+     * connections are thread-safe.
+     */
+    default PeerClient connectShared() throws Exception {
+        return connect();
+    }
+
     /** Opens an empty log with a name. */
     default PeerLog log(final String name) {
         throw new UnsupportedOperationException("this peer has no logs");

@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.peers.load;
 
+import java.util.OptionalLong;
+
 /** One connection to a peer. One thread at a time. */
 public interface PeerClient extends AutoCloseable {
     /**
@@ -20,6 +22,11 @@ public interface PeerClient extends AutoCloseable {
      * @throws Exception if there is none, or the server cannot be reached
      */
     byte[] read(String resource) throws Exception;
+
+    /** Returns how many records a resource has, or nothing if the peer keeps only the last value. */
+    default OptionalLong records(final String resource) throws Exception {
+        return OptionalLong.empty();
+    }
 
     /**
      * A lock that yields what fences a write: a token, a revision, a version.

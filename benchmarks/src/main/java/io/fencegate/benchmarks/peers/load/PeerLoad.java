@@ -6,8 +6,10 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,12 +20,18 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code version}: the server's
  *   <li>{@code prove}: shows on a fresh resource that a stale write is refused
  *   <li>{@code open WRITERS LENGTH}: connects writers, each with a resource of its own
+ *   <li>{@code open-shared WRITERS LENGTH}: the same, on one connection if the library lets threads share it
  *   <li>{@code write MILLIS [RATE]}: one block of all writers, then each reads back what it wrote last
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
  *   <li>{@code pipeline MILLIS WINDOW}: one block of the only writer, with so many writes pending
  *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
  *   <li>{@code contend}: shows that the lock excludes a second client; the first time it is connected
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
+ *   <li>{@code open-cycles THREADS LENGTH}: connects threads as {@code open-shared} does, each with a lock of its own
+ *   <li>{@code cycle MILLIS}: one block in which those threads lock, write and unlock
+ *   <li>{@code open-contender FILE}: connects to a lock that other processes, which share the file, want too
+ *   <li>{@code hand-over MILLIS}: one block of acquire and release of that lock
+ *   <li>{@code first-write LENGTH}: connects, opens a resource and writes, and responds with the nanoseconds
  *   <li>{@code log}: opens an empty log
  *   <li>{@code fill RECORDS}: appends to the log
  *   <li>{@code read RECORDS}: reads the whole log, and responds with the nanoseconds that it took
@@ -35,6 +43,8 @@ public final class PeerLoad {
     private final List<Writer> writers = new ArrayList<>();
     private ClosedLoop loop;
     private LockedPair locks;
+    private LockCycles cycles;
+    private Contender contender;
     private LogLoad log;
     private int runs;
 
@@ -72,8 +82,10 @@ public final class PeerLoad {
             }
         } finally {
             load.closeWriters();
-            load.closeLocks();
-            load.closeLog();
+            close(load.locks);
+            close(load.cycles);
+            close(load.contender);
+            close(load.log);
             peer.close();
         }
     }
@@ -91,64 +103,93 @@ public final class PeerLoad {
     private String reply(final String[] words) throws Exception {
         return switch (words[0]) {
             case "version" -> peer.version();
-            case "prove" -> {
-                FenceProof.show(peer, "proof-" + runs++);
-                yield "";
-            }
-            case "open" -> {
-                open(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
-                yield "";
-            }
             case "write" ->
                 write(millis(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 0)
                         .toWords();
-            case "fence" -> {
-                for (final Writer writer : writers) {
-                    writer.fence(peer);
-                }
-                closeWriters();
-                yield "";
-            }
             case "pipeline" ->
                 onlyWriter()
                         .pipeline(millis(words[1]), Integer.parseInt(words[2]))
                         .toWords();
-            case "fence-pipeline" -> {
-                onlyWriter().fencePipeline(peer);
-                closeWriters();
-                yield "";
-            }
-            case "contend" -> {
-                if (locks == null) {
-                    locks = LockedPair.connect(peer, "lock-" + runs++);
-                }
-                locks.load.contend();
-                yield "";
-            }
             case "lock" -> lock(millis(words[1])).toWords();
-            case "log" -> {
-                closeLog();
-                log = new LogLoad(peer.log("log-" + runs++));
-                yield "";
-            }
-            case "fill" -> {
-                log.fill(Long.parseLong(words[1]));
-                yield "";
-            }
+            case "cycle" -> cycles.run(millis(words[1])).toWords();
+            case "hand-over" -> contender.run(millis(words[1])).toWords();
+            case "first-write" -> Long.toString(firstWrite(Integer.parseInt(words[1])));
             case "read" -> Long.toString(log.read(Long.parseLong(words[1])));
             case "follow" ->
                 log.follow(millis(words[1]), Integer.parseInt(words[2])).toWords();
-            default -> throw new IOException("no such command: " + words[0]);
+            default -> {
+                execute(words);
+                yield "";
+            }
         };
     }
 
-    private void open(final int count, final int length) throws Exception {
+    /** Runs a command that has no result. */
+    private void execute(final String[] words) throws Exception {
+        switch (words[0]) {
+            case "prove" -> FenceProof.show(peer, "proof-" + runs++);
+            case "open" -> open(Integer.parseInt(words[1]), Integer.parseInt(words[2]), peer::connect);
+            case "open-shared" -> open(Integer.parseInt(words[1]), Integer.parseInt(words[2]), peer::connectShared);
+            case "fence" -> fence();
+            case "fence-pipeline" -> {
+                onlyWriter().fencePipeline(peer);
+                closeWriters();
+            }
+            case "contend" -> {
+                if (locks == null) {
+                    locks = LockedPair.connect(peer, newName("lock"));
+                }
+                locks.load.contend();
+            }
+            case "open-cycles" -> {
+                close(cycles);
+                cycles = new LockCycles(peer, Integer.parseInt(words[1]), Integer.parseInt(words[2]), newName("cycle"));
+            }
+            case "open-contender" -> {
+                close(contender);
+                contender = new Contender(peer.connect(), Path.of(words[1]));
+            }
+            case "log" -> {
+                close(log);
+                log = new LogLoad(peer.log("log-" + runs++));
+            }
+            case "fill" -> log.fill(Long.parseLong(words[1]));
+            default -> throw new IOException("no such command: " + words[0]);
+        }
+    }
+
+    /** Returns a name that no other load of the same server uses. */
+    private String newName(final String kind) {
+        return kind + "-" + ProcessHandle.current().pid() + "-" + runs++;
+    }
+
+    private void open(final int count, final int length, final Callable<PeerClient> clients) throws Exception {
         closeWriters();
-        final String run = "writer-" + ProcessHandle.current().pid() + "-" + runs++;
+        final String run = newName("writer");
         for (int i = 0; i < count; i++) {
-            writers.add(new Writer(peer, i, length, run));
+            writers.add(new Writer(clients.call(), i, length, run));
         }
         loop = new ClosedLoop(writers);
+    }
+
+    private void fence() throws Exception {
+        try (PeerClient newer = peer.connect()) {
+            for (final Writer writer : writers) {
+                writer.fence(newer);
+            }
+        }
+        closeWriters();
+    }
+
+    private long firstWrite(final int length) throws Exception {
+        final String run = newName("first");
+        final long startNs = System.nanoTime();
+        try (Writer writer = new Writer(peer.connect(), 0, length, run)) {
+            writer.exchange();
+            final long elapsedNs = System.nanoTime() - startNs;
+            writer.check();
+            return elapsedNs;
+        }
     }
 
     private Block write(final long durationNs, final int rate) throws Exception {
@@ -176,16 +217,9 @@ public final class PeerLoad {
         return locks.load.run(durationNs);
     }
 
-    private void closeLog() {
-        if (log != null) {
-            log.close();
-        }
-    }
-
-    private void closeLocks() {
-        if (locks != null) {
-            locks.close();
-            locks = null;
+    private static void close(final AutoCloseable load) throws Exception {
+        if (load != null) {
+            load.close();
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 /** A lock of a peer, or a lease of ours, as one client holds it. One thread at a time, from acquire to release the same. */
 public interface PeerLock extends AutoCloseable {
     /**
-     * Acquires it; nobody else wants it.
+     * Waits for it.
      *
      * @return a number that fences: higher than that of every grant before
      * @throws Exception if it is not granted
@@ -19,6 +19,11 @@ public interface PeerLock extends AutoCloseable {
      * @throws Exception if there was another answer, or none
      */
     OptionalLong tryAcquire() throws Exception;
+
+    /** Writes to the resource of the lock's name under the current grant, and returns whether that was accepted. */
+    default boolean write(final byte[] payload) throws Exception {
+        throw new UnsupportedOperationException("this peer's adapter has no writes under a lock");
+    }
 
     /** Gives it back. @throws Exception if it was lost */
     void release() throws Exception;

@@ -9,8 +9,9 @@ final class Writer implements ClosedLoop.Exchange, AutoCloseable {
     private final Payload payload;
     private final FencedWrites writes;
 
-    Writer(final Peer peer, final int number, final int length, final String run) throws Exception {
-        client = peer.connect();
+    /** Takes ownership of the client. */
+    Writer(final PeerClient client, final int number, final int length, final String run) throws Exception {
+        this.client = client;
         resource = run + "-" + number;
         payload = new Payload(number, length);
         writes = client.open(resource, TOKEN);
@@ -46,13 +47,12 @@ final class Writer implements ClosedLoop.Exchange, AutoCloseable {
 
     /** Reads back what was written last. */
     void check() throws Exception {
-        payload.check(client.read(resource));
+        payload.checkStored(client, resource);
     }
 
     /** Lets a newer holder open the resource, and tries once more: this very writer must be refused now. */
-    void fence(final Peer peer) throws Exception {
-        try (PeerClient newer = peer.connect();
-                FencedWrites taken = newer.open(resource, TOKEN + 1)) {
+    void fence(final PeerClient newer) throws Exception {
+        try (FencedWrites taken = newer.open(resource, TOKEN + 1)) {
             FenceProof.refused(writes, payload, "by a writer that was measured");
             FenceProof.accepted(taken, payload);
         }

@@ -3,8 +3,12 @@ package io.fencegate.benchmarks.peers.server;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.benchmarks.rig.FreeEndpoints;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.tuning.Profile;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +17,9 @@ import java.util.Map;
 
 /** {@code fencegate up --nodes 1} with a shipped profile, in its own process. One thread. */
 public final class FencegateServer implements AutoCloseable {
+    /** A spinning server is stopped while others are measured. */
+    private static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
+
     private final List<String> udp = FreeEndpoints.find(2);
     private final Path endpointsFile;
     private final ServerProcess process;
@@ -69,6 +76,18 @@ public final class FencegateServer implements AutoCloseable {
     /** {@return the same as the {@code gateway} parameter of a connection string} */
     public String udpAddress() {
         return udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
+    }
+
+    /** {@return the connection string of a client that uses the server's media driver, and IPC to the gateway} */
+    public String ipcUrl() {
+        final String directory = URLEncoder.encode(endpointsFile.getParent().toString(), StandardCharsets.UTF_8);
+        return ConnectionString.LOCAL + URL_TIMEOUTS + "&dir=" + directory.replace("+", "%20");
+    }
+
+    /** {@return the connection string of a client that has its own media driver, and uses only UDP} */
+    public String udpUrl() {
+        final String sequencer = LocalEndpoints.read(endpointsFile.getParent()).sequencer();
+        return "fencegate://" + sequencer.replace("0=", "") + URL_TIMEOUTS + "&gateway=" + udpAddress();
     }
 
     /** {@return whether the event loop spins on a core of its own} */

@@ -40,6 +40,13 @@ public record Programs(List<Path> directories) {
         return new Programs(found);
     }
 
+    /** Returns those of this machine, and after them the one to which a checkout's install script adds programs. */
+    public static Programs ofCheckout(final Path home) {
+        final List<Path> found = new ArrayList<>(ofMachine().directories);
+        found.add(home.resolve("benchmarks/target/peers/bin").toAbsolutePath());
+        return new Programs(found);
+    }
+
     /**
      * Looks for a program.
      *

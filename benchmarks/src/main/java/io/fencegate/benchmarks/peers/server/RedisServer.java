@@ -4,27 +4,32 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One Redis with an append-only file, synced at each write or each second; no snapshots. */
+/** One Redis or Valkey with an append-only file, synced at each write or each second; no snapshots. */
 public final class RedisServer implements PeerServer {
-    private static final String PROGRAM = "redis-server";
-
+    private final String program;
     private final Programs programs;
 
     /** A server. @param programs where it is looked for */
     public RedisServer(final Programs programs) {
+        this(programs, "redis-server");
+    }
+
+    /** A server that takes Redis's options. @param programs where it is looked for @param program its name */
+    public RedisServer(final Programs programs, final String program) {
         this.programs = programs;
+        this.program = program;
     }
 
     @Override
     public String missing() {
-        return programs.find(PROGRAM) == null ? "no " + PROGRAM + " found" : null;
+        return programs.find(program) == null ? "no " + program + " found" : null;
     }
 
     @Override
     public ServerProcess start(final Path directory, final boolean isSynced) throws IOException {
         final int port = ServerProcess.freePort();
         final List<String> command = List.of(
-                programs.find(PROGRAM).toString(),
+                programs.find(program).toString(),
                 "--port",
                 Integer.toString(port),
                 "--bind",

@@ -5,35 +5,42 @@ import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
+import io.fencegate.benchmarks.peers.load.Pipeline;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.LockLostException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.agrona.CloseHelper;
 
-/** Fencegate through its high-level API, over IPC. */
+/** Fencegate through its thread-safe API. */
 public final class ConnectionPeer implements Peer {
     private final Path directory;
+    private final String url;
+    private FencegateConnection shared;
+    private FencegateClient operator;
 
-    private ConnectionPeer(final Path directory) {
+    private ConnectionPeer(final Path directory, final String url) {
         this.directory = directory;
+        this.url = url;
     }
 
     /**
      * Serves load commands.
      *
-     * @param args the server's endpoints file
+     * @param args the server's endpoints file, and a connection string
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent()));
+        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1]));
     }
 
     @Override
@@ -43,21 +50,46 @@ public final class ConnectionPeer implements Peer {
 
     @Override
     public PeerClient connect() {
-        final String encoded =
-                URLEncoder.encode(directory.toString(), StandardCharsets.UTF_8).replace("+", "%20");
-        // The rig suspends this server while it measures others.
-        return new Client(
-                FencegateConnection.connect(ConnectionString.LOCAL + "?ttl=1h&timeout=60s&dir=" + encoded),
-                LocalEndpoints.read(directory));
+        return new Client(FencegateConnection.connect(url));
+    }
+
+    @Override
+    public PeerClient connectShared() {
+        if (shared == null) {
+            shared = FencegateConnection.connect(url);
+        }
+        return new Client(shared);
+    }
+
+    /** The old holder is not notified, so it is the gateway that refuses its next write. */
+    private void revoke(final String resource) {
+        if (operator == null) {
+            final LocalEndpoints endpoints = LocalEndpoints.read(directory);
+            operator = FencegateClient.connect(
+                    ClientConfig.of(endpoints.aeronDirectory()).withSequencer(endpoints.sequencer()));
+        }
+        operator.revoke(resource);
+    }
+
+    /** An operator's session lasts no longer than the client that needed it, so that none is open during a block. */
+    private void closeOperator() {
+        CloseHelper.close(operator);
+        operator = null;
     }
 
     @Override
     public void close() {
-        // Each client closes its own connection.
+        CloseHelper.close(shared);
     }
 
-    /** One connection. */
-    private record Client(FencegateConnection gate, LocalEndpoints endpoints) implements PeerClient {
+    /** One thread's use of a connection. */
+    private final class Client implements PeerClient {
+        private final FencegateConnection gate;
+
+        Client(final FencegateConnection gate) {
+            this.gate = gate;
+        }
+
         @Override
         public FencedWrites open(final String resource, final long token) {
             final FencedLock lock = gate.lock(resource);
@@ -68,17 +100,14 @@ public final class ConnectionPeer implements Peer {
             return new Writes(lock.held());
         }
 
-        /** The old holder is not notified, so it is the gateway that refuses its next write. */
-        private void revoke(final String resource) {
-            try (FencegateClient operator = FencegateClient.connect(
-                    ClientConfig.of(endpoints.aeronDirectory()).withSequencer(endpoints.sequencer()))) {
-                operator.revoke(resource);
-            }
-        }
-
         @Override
         public byte[] read(final String resource) {
             return gate.read(resource).orElseThrow().payload();
+        }
+
+        @Override
+        public OptionalLong records(final String resource) {
+            return OptionalLong.of(gate.read(resource).orElseThrow().offset() + 1);
         }
 
         @Override
@@ -88,11 +117,38 @@ public final class ConnectionPeer implements Peer {
 
         @Override
         public void close() {
-            gate.close();
+            closeOperator();
+            if (gate != shared) {
+                gate.close();
+            }
         }
     }
 
-    /** Blocking writes under a held lock. */
+    /** Calls of {@code writeAsync}, which itself blocks while too many writes are unacknowledged. */
+    private record AsyncWrites(HeldLock held, Queue<CompletableFuture<Receipt>> pending) implements Pipeline {
+        @Override
+        public void send(final byte[] payload) {
+            try {
+                pending.add(held.writeAsync(payload));
+            } catch (final LockLostException fenced) {
+                pending.add(CompletableFuture.failedFuture(fenced));
+            }
+        }
+
+        @Override
+        public boolean receive() throws InterruptedException, ExecutionException {
+            try {
+                return pending.remove().get().verdict().isSuccess();
+            } catch (final ExecutionException failure) {
+                if (failure.getCause() instanceof LockLostException) {
+                    return false;
+                }
+                throw failure;
+            }
+        }
+    }
+
+    /** Writes under a held lock. */
     private record Writes(HeldLock held) implements FencedWrites {
         @Override
         public boolean write(final byte[] payload) {
@@ -104,12 +160,17 @@ public final class ConnectionPeer implements Peer {
         }
 
         @Override
+        public Pipeline pipeline() {
+            return new AsyncWrites(held, new ArrayDeque<>());
+        }
+
+        @Override
         public void close() {
             held.close();
         }
     }
 
-    /** Unlike a bare lease, each acquire also raises the fence and syncs it to disk. */
+    /** Unlike a bare lease, each acquire also raises the fence. */
     private static final class Locking implements PeerLock {
         private final FencedLock lock;
         private HeldLock held;
@@ -132,6 +193,11 @@ public final class ConnectionPeer implements Peer {
         private long onAcquired() {
             held = lock.held();
             return held.token();
+        }
+
+        @Override
+        public boolean write(final byte[] payload) {
+            return held.write(payload).verdict().isSuccess();
         }
 
         @Override

@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -72,6 +73,10 @@ public final class LoadProcess implements AutoCloseable {
      */
     public String call(final String command) throws IOException {
         commands.println(command);
+        return awaitAnswer(command);
+    }
+
+    private String awaitAnswer(final String command) throws IOException {
         final String answer;
         try {
             answer = answers.poll(ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS);
@@ -94,14 +99,26 @@ public final class LoadProcess implements AutoCloseable {
     /**
      * Has one block measured.
      *
-     * @param command {@code write}, {@code pipeline}, {@code lock} or {@code follow}
+     * @param command one that responds with a block, such as {@code write}
      * @param durationNs how long, to the millisecond
      * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
      * @return the block
      * @throws IOException if it failed
      */
     public Block block(final String command, final long durationNs, final int rate) throws IOException {
-        return Block.ofWords(call(command + " " + Math.max(1, TimeUnit.NANOSECONDS.toMillis(durationNs)) + " " + rate));
+        return block(List.of(this), command, durationNs, rate);
+    }
+
+    /** Has several processes measure one block at the same time, and returns the sum. */
+    static Block block(final List<LoadProcess> loads, final String command, final long durationNs, final int rate)
+            throws IOException {
+        final String line = command + " " + Math.max(1, TimeUnit.NANOSECONDS.toMillis(durationNs)) + " " + rate;
+        loads.forEach(load -> load.commands.println(line));
+        final List<Block> blocks = new ArrayList<>();
+        for (final LoadProcess load : loads) {
+            blocks.add(Block.ofWords(load.awaitAnswer(line)));
+        }
+        return Block.together(blocks);
     }
 
     /** The process. @return for its CPU time */

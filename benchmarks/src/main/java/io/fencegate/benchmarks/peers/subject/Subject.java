@@ -7,13 +7,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A server and the process of its clients: a peer, or Fencegate with one profile and transport. One thread.
+ * A server and the processes of its clients: a peer, or Fencegate with one profile and transport. One thread.
  *
  * @param name in reports
  * @param servers its processes
- * @param load the clients
+ * @param loads the clients, which are loaded at the same time
  */
-public record Subject(String name, List<ProcessHandle> servers, LoadProcess load) {
+public record Subject(String name, List<ProcessHandle> servers, List<LoadProcess> loads) {
+    /** Creates a subject whose clients are one process. */
+    public Subject(final String name, final List<ProcessHandle> servers, final LoadProcess load) {
+        this(name, servers, List.of(load));
+    }
+
+    /** Returns the first process of the clients. */
+    public LoadProcess load() {
+        return loads.get(0);
+    }
+
     /**
      * One block, and the CPU time that was used meanwhile.
      *
@@ -26,7 +36,7 @@ public record Subject(String name, List<ProcessHandle> servers, LoadProcess load
     /**
      * Measures one block.
      *
-     * @param command {@code write}, {@code pipeline} or {@code lock}
+     * @param command one that responds with a block, such as {@code write}
      * @param durationNs how long
      * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
      * @return the sample
@@ -36,11 +46,12 @@ public record Subject(String name, List<ProcessHandle> servers, LoadProcess load
         final List<ProcessHandle> family = servers.stream()
                 .flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
                 .toList();
-        final List<ProcessHandle> clients = List.of(load.handle());
+        final List<ProcessHandle> clients =
+                loads.stream().map(LoadProcess::handle).toList();
         final long beganNs = System.nanoTime();
         final long serverNs = cpuNs(family);
         final long clientNs = cpuNs(clients);
-        final Block block = load.block(command, durationNs, rate);
+        final Block block = LoadProcess.block(loads, command, durationNs, rate);
         final double elapsedNs = System.nanoTime() - beganNs;
         return new Sample(
                 block, Math.max(0, cpuNs(family) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);

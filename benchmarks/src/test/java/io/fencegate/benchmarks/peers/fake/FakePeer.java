@@ -1,15 +1,18 @@
 package io.fencegate.benchmarks.peers.fake;
 
 import io.fencegate.benchmarks.peers.load.FencedWrites;
+import io.fencegate.benchmarks.peers.load.FuturePipeline;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
+import io.fencegate.benchmarks.peers.load.Pipeline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -100,6 +103,7 @@ public class FakePeer implements Peer {
 
     private final class Client implements PeerClient, PeerLock {
         private final Socket socket;
+        private String lockName;
 
         Client(final Socket socket) {
             this.socket = socket;
@@ -117,6 +121,11 @@ public class FakePeer implements Peer {
                     }
                     values.put(resource, payload.clone());
                     return true;
+                }
+
+                @Override
+                public Pipeline pipeline() {
+                    return new FuturePipeline(payload -> CompletableFuture.completedFuture(write(payload)));
                 }
 
                 @Override
@@ -141,6 +150,7 @@ public class FakePeer implements Peer {
 
         @Override
         public PeerLock lock(final String name) {
+            lockName = name;
             return this;
         }
 
@@ -156,6 +166,13 @@ public class FakePeer implements Peer {
             }
             final long grant = grants.incrementAndGet();
             return OptionalLong.of(fault == Fault.GRANTS_REPEAT ? Math.min(grant, GRANTS_BEFORE_REPEAT) : grant);
+        }
+
+        @Override
+        public boolean write(final byte[] payload) throws IOException {
+            ask();
+            values.put(lockName, payload.clone());
+            return true;
         }
 
         @Override

@@ -32,12 +32,17 @@ public final class RedisPeer implements Peer {
 
     @Override
     public String version() {
+        return version(port);
+    }
+
+    /** Valkey reports its own version after that of the Redis that it is compatible with. */
+    static String version(final int port) {
         try (Jedis jedis = new Jedis("127.0.0.1", port)) {
             return jedis.info("server")
                     .lines()
-                    .filter(line -> line.startsWith("redis_version:"))
+                    .filter(line -> line.startsWith("redis_version:") || line.startsWith("valkey_version:"))
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())
-                    .findFirst()
+                    .reduce((first, last) -> last)
                     .orElse("unknown");
         }
     }
@@ -106,16 +111,16 @@ public final class RedisPeer implements Peer {
         public void close() {
             jedis.close();
         }
+    }
 
-        private static boolean isOne(final Object reply) {
-            if (reply instanceof Long number && (number == 0 || number == 1)) {
-                return number == 1;
-            }
-            throw new IllegalStateException("neither 0 nor 1: reply=" + reply);
+    static boolean isOne(final Object reply) {
+        if (reply instanceof Long number && (number == 0 || number == 1)) {
+            return number == 1;
         }
+        throw new IllegalStateException("neither 0 nor 1: reply=" + reply);
+    }
 
-        private static byte[] bytes(final String text) {
-            return text.getBytes(StandardCharsets.UTF_8);
-        }
+    static byte[] bytes(final String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

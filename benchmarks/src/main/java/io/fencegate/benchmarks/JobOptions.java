@@ -1,0 +1,100 @@
+package io.fencegate.benchmarks;
+
+import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.peers.JobsSize;
+import io.fencegate.benchmarks.peers.PeersSize;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options of {@code bench peers --jobs}. */
+final class JobOptions {
+    private static final String ALL = "all";
+    private static final int WARM_UP_DEFAULT_S = 30;
+    private static final int WARM_UP_MAX_S = 600;
+    private static final int STARTS_MAX = 100;
+
+    @Option(
+            names = "--jobs",
+            split = ",",
+            paramLabel = "JOB",
+            description = "Measure whole jobs through the thread-safe API, against their goals: all, or some of cycle,"
+                    + " cycle-synced, async, async-synced, threads, threads-synced, write, starts, paced, one-core,"
+                    + " own-locks, contended, contended-synced, connect, cli, idle.")
+    private List<String> jobs;
+
+    @Option(
+            names = "--profiles",
+            split = ",",
+            paramLabel = "PROFILE",
+            description = "With --jobs, the profiles of Fencegate's server (default: laptop,pinned).")
+    private List<String> profiles;
+
+    @Option(
+            names = "--transports",
+            split = ",",
+            paramLabel = "TRANSPORT",
+            description = "With --jobs, the transports of Fencegate's clients (default: ipc,udp).")
+    private List<String> transports;
+
+    @Option(
+            names = "--warmup",
+            paramLabel = "SECONDS",
+            description = "With --jobs, the longest warm-up of each system; it ends earlier once the JIT compilers"
+                    + " have settled (default: " + WARM_UP_DEFAULT_S + ").")
+    private Integer warmUpSeconds;
+
+    @Option(
+            names = "--starts",
+            paramLabel = "N",
+            description = "With --jobs, how often the processes of a comparison are started (default: 1; 10 for the"
+                    + " job starts).")
+    private Integer starts;
+
+    boolean isChosen() {
+        return jobs != null;
+    }
+
+    /** Refuses invalid values, and options that need {@code --jobs} without it. */
+    void check(final RunOptions options) {
+        if (!isChosen()) {
+            if (Stream.of(profiles, transports, warmUpSeconds, starts).anyMatch(Objects::nonNull)) {
+                throw options.wrong("--profiles, --transports, --warmup and --starts need --jobs");
+            }
+            return;
+        }
+        options.checkAmong(
+                "job",
+                jobs,
+                Stream.concat(Stream.of(ALL), JobsSize.allJobs().stream()).toList());
+        options.checkAmong("profile", profiles(), JobsSize.allProfiles());
+        options.checkAmong(
+                "transport",
+                Objects.requireNonNullElse(transports, List.of()),
+                Stream.of(Transport.values()).map(Transport::toString).toList());
+        options.check("--warmup", warmUpSeconds(), 0, WARM_UP_MAX_S);
+        options.check("--starts", Objects.requireNonNullElse(starts, 1), 1, STARTS_MAX);
+    }
+
+    JobsSize size(final PeersSize blocks) {
+        return new JobsSize(
+                jobs.contains(ALL) ? JobsSize.allJobs() : jobs,
+                profiles(),
+                Stream.of(Transport.values())
+                        .filter(transport -> transports == null || transports.contains(transport.toString()))
+                        .toList(),
+                blocks,
+                Objects.requireNonNullElse(starts, 0),
+                Duration.ofSeconds(warmUpSeconds()));
+    }
+
+    private List<String> profiles() {
+        return Objects.requireNonNullElse(profiles, JobsSize.allProfiles());
+    }
+
+    private int warmUpSeconds() {
+        return Objects.requireNonNullElse(warmUpSeconds, WARM_UP_DEFAULT_S);
+    }
+}

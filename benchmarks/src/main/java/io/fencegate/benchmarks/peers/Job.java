@@ -1,0 +1,103 @@
+package io.fencegate.benchmarks.peers;
+
+import static io.fencegate.benchmarks.latency.subject.Transport.IPC;
+import static io.fencegate.benchmarks.latency.subject.Transport.UDP;
+import static io.fencegate.benchmarks.measure.Goal.atLeast;
+import static io.fencegate.benchmarks.measure.Goal.atMost;
+import static io.fencegate.benchmarks.measure.Goal.reported;
+import static io.fencegate.benchmarks.peers.DurabilityClass.PAGE_CACHE;
+import static io.fencegate.benchmarks.peers.DurabilityClass.SYNCED;
+
+import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.peers.load.Block;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * A load that is compared with peers, and its rows. Immutable.
+ *
+ * @param name by which it is chosen
+ * @param load what the clients do
+ * @param durability of every subject
+ * @param variant how the processes are started
+ * @param targets one row each, for every profile and peer
+ */
+record Job(String name, JobLoad load, DurabilityClass durability, Variant variant, List<Target> targets) {
+    /** All of them, in the order of the table. A goal is for Fencegate's figure divided by the peer's. */
+    static final List<Job> ALL = List.of(
+            of("cycle", JobLoad.CYCLE, PAGE_CACHE, p50(IPC, 1), p99(IPC, 2), p50(UDP, 1.2), p99(UDP, 2)),
+            of("cycle-synced", JobLoad.CYCLE, SYNCED, p50(IPC, 1.2), p50(UDP, 1.2)),
+            of("async", JobLoad.ASYNC, PAGE_CACHE, rate(IPC, 20), rate(UDP, 5)),
+            of("async-synced", JobLoad.ASYNC, SYNCED, rate(UDP, 3)),
+            of("threads", JobLoad.THREADS, PAGE_CACHE, rate(UDP, 3)),
+            of("threads-synced", JobLoad.THREADS, SYNCED, rate(UDP, 1.5)),
+            of(
+                    "write",
+                    JobLoad.WRITE,
+                    PAGE_CACHE,
+                    new Target(IPC, Metric.P50, reported(), reported()),
+                    p50(UDP, 0.5),
+                    p99(UDP, 0.7)),
+            new Job("starts", JobLoad.WRITE, PAGE_CACHE, Variant.WORST_START, List.of(p50(IPC, 0.04))),
+            of("paced", JobLoad.PACED, PAGE_CACHE, new Target(IPC, Metric.P99, atMost(0.5), atMost(0.08))),
+            new Job("one-core", JobLoad.WRITE, PAGE_CACHE, Variant.ONE_CORE, List.of(p50(IPC, 1))),
+            of("own-locks", JobLoad.OWN_LOCKS, PAGE_CACHE, rate(IPC, 2), rate(UDP, 2)),
+            of("contended", JobLoad.CONTENDED, PAGE_CACHE, rate(IPC, 3), rate(UDP, 3)),
+            of("contended-synced", JobLoad.CONTENDED, SYNCED, rate(IPC, 3), rate(UDP, 3)));
+
+    /** How the processes of a job are started. */
+    enum Variant {
+        PLAIN,
+        /** Ten times by default, and the goal is for the worst start. */
+        WORST_START,
+        /** Every server and client on the same core. */
+        ONE_CORE
+    }
+
+    /** The figure of a block that a row compares. */
+    enum Metric {
+        P50("p50", Block::p50Us, "us"),
+        P99("p99", Block::p99Us, "us"),
+        RATE("rate", Block::rate, "/s");
+
+        final String title;
+        final ToDoubleFunction<Block> value;
+        final String unit;
+
+        Metric(final String title, final ToDoubleFunction<Block> value, final String unit) {
+            this.title = title;
+            this.value = value;
+            this.unit = unit;
+        }
+    }
+
+    /** A figure over one transport, with its goals for the default profile and for one that spins. */
+    record Target(Transport transport, Metric metric, Goal goal, Goal spinningGoal) {}
+
+    /** Returns the transports that have a row. */
+    List<Transport> transports() {
+        return targets.stream().map(Target::transport).distinct().toList();
+    }
+
+    String title() {
+        return name + ": " + load + (variant == Variant.ONE_CORE ? " on one core, " : ", ") + durability;
+    }
+
+    private static Job of(
+            final String name, final JobLoad load, final DurabilityClass durability, final Target... targets) {
+        return new Job(name, load, durability, Variant.PLAIN, List.of(targets));
+    }
+
+    private static Target p50(final Transport transport, final double max) {
+        return new Target(transport, Metric.P50, atMost(max), atMost(max));
+    }
+
+    private static Target p99(final Transport transport, final double max) {
+        return new Target(transport, Metric.P99, atMost(max), atMost(max));
+    }
+
+    private static Target rate(final Transport transport, final double min) {
+        return new Target(transport, Metric.RATE, atLeast(min), atLeast(min));
+    }
+}

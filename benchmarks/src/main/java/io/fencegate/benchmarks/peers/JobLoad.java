@@ -1,0 +1,66 @@
+package io.fencegate.benchmarks.peers;
+
+import java.util.List;
+
+/** What the clients of a job do, as commands of {@link io.fencegate.benchmarks.peers.load.PeerLoad}. */
+enum JobLoad {
+    CYCLE("lock, write, unlock", "open-cycles 1 %d", "cycle", 0, "contend"),
+    OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d", "cycle", 0, "contend"),
+    ASYNC("writeAsync", "open 1 %d", "pipeline", 1000, "fence-pipeline"),
+    THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),
+    WRITE("blocking write", "open 1 %d", "write", 0, "fence"),
+    PACED("blocking write every 0.5 ms", "open 1 %d", "write", 2000, "fence"),
+    /** The file is in the parent of the processes' working directories, which is the subject's own. */
+    CONTENDED("hand-overs of a lock among 8 processes", "open-contender ../holder", "hand-over", 0, "contend");
+
+    private static final int CONTENDERS = 8;
+
+    private final String title;
+    private final String setUp;
+    private final String command;
+    private final int argument;
+    private final String proof;
+
+    JobLoad(final String title, final String setUp, final String command, final int argument, final String proof) {
+        this.title = title;
+        this.setUp = setUp;
+        this.command = command;
+        this.argument = argument;
+        this.proof = proof;
+    }
+
+    /** Returns the command that connects the clients of one process, for payloads of a length. */
+    String setUp(final int length) {
+        return setUp.replace("%d", Integer.toString(length));
+    }
+
+    /** Returns the command that measures a block. */
+    String command() {
+        return command;
+    }
+
+    /** Returns that command's rate or window. */
+    int argument() {
+        return argument;
+    }
+
+    /** Returns the command that shows afterwards that a stale writer, or a second holder, is refused. */
+    String proof() {
+        return proof;
+    }
+
+    /** Returns the number of client processes. */
+    int processes() {
+        return this == CONTENDED ? CONTENDERS : 1;
+    }
+
+    /** Returns the names of the peers that it is compared with. */
+    List<String> peers() {
+        return this == CONTENDED ? List.of("etcd", "zookeeper") : List.of("redis", "valkey");
+    }
+
+    @Override
+    public String toString() {
+        return title;
+    }
+}

@@ -1,0 +1,90 @@
+package io.fencegate.benchmarks.peers;
+
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.subject.CompilerTime;
+import io.fencegate.benchmarks.peers.subject.LoadProcess;
+import io.fencegate.benchmarks.peers.subject.Subject;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
+import io.fencegate.benchmarks.rig.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Warms up the running subjects of one job, and measures them in turns. One thread.
+ *
+ * @param run of the rig
+ * @param size how much is measured
+ * @param load what the clients do
+ * @param server Fencegate's
+ * @param subjects Fencegate's and the peers'
+ */
+record JobRun(Run run, JobsSize size, JobLoad load, FencegateServer server, List<Subject> subjects) {
+    /** The block of a warm subject while others warm up. It keeps a stopped server's sessions from timing out. */
+    private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /**
+     * What one start of a subject yielded.
+     *
+     * @param name of the subject
+     * @param version of its server
+     * @param warmUp how it was warmed up
+     * @param samples one of each round
+     */
+    record Result(String name, String version, WarmUp warmUp, List<Sample> samples) {}
+
+    /** Returns one result for each subject. It has fewer samples if the run was stopped. */
+    List<Result> measure() throws Exception {
+        final List<String> versions = new ArrayList<>();
+        for (final Subject subject : subjects) {
+            versions.add(subject.load().call("version"));
+            for (final LoadProcess process : subject.loads()) {
+                process.call(load.setUp(size.blocks().length()));
+            }
+        }
+        final List<WarmUp> warmUps = warmUp();
+        final List<List<Sample>> samples = new Rounds(
+                        0, size.blocks().rounds(), size.blocks().blockNs(), run::isStopped)
+                .run(subjects.stream()
+                        .<Rounds.Turn>map(subject -> durationNs -> block(subject, durationNs))
+                        .toList());
+        final List<Result> results = new ArrayList<>();
+        for (int i = 0; i < subjects.size(); i++) {
+            subjects.get(i).load().call(load.proof());
+            results.add(new Result(subjects.get(i).name(), versions.get(i), warmUps.get(i), samples.get(i)));
+        }
+        return results;
+    }
+
+    private List<WarmUp> warmUp() throws Exception {
+        final List<WarmUp> warmUps =
+                subjects.stream().map(subject -> new WarmUp(size.warmUpMax())).toList();
+        final List<CompilerTime> compilers =
+                subjects.stream().map(CompilerTime::new).toList();
+        while (!run.isStopped() && warmUps.stream().anyMatch(warmUp -> warmUp.nextBlockNs() > 0)) {
+            for (int i = 0; i < subjects.size(); i++) {
+                final long durationNs = warmUps.get(i).nextBlockNs();
+                if (durationNs == 0) {
+                    block(subjects.get(i), KEEP_ALIVE_NS);
+                } else {
+                    // The compilers also work between a subject's blocks, and that counts too.
+                    final Sample sample = block(subjects.get(i), durationNs);
+                    warmUps.get(i).onBlock(sample.block(), compilers.get(i).advanceNs());
+                }
+            }
+        }
+        return warmUps;
+    }
+
+    private Sample block(final Subject subject, final long durationNs) throws Exception {
+        if (subject.servers().contains(server.handle())) {
+            return subject.measure(load.command(), durationNs, load.argument());
+        }
+        server.setRunning(false);
+        try {
+            return subject.measure(load.command(), durationNs, load.argument());
+        } finally {
+            server.setRunning(true);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.fencegate.benchmarks.peers;
+
+import io.fencegate.benchmarks.latency.subject.Transport;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Which jobs are measured, and for how long. Immutable.
+ *
+ * @param jobs their names
+ * @param profiles of Fencegate's servers
+ * @param transports of Fencegate's clients
+ * @param blocks the peers, the payload length, and the number and length of the blocks that are counted
+ * @param starts how often all processes of a job are started; 0 for each job's default
+ * @param warmUpMax the longest warm-up of one subject
+ */
+public record JobsSize(
+        List<String> jobs,
+        List<String> profiles,
+        List<Transport> transports,
+        PeersSize blocks,
+        int starts,
+        Duration warmUpMax) {
+    private static final int WORST_OF = 10;
+
+    /** Freezes the lists. */
+    public JobsSize {
+        jobs = List.copyOf(jobs);
+        profiles = List.copyOf(profiles);
+        transports = List.copyOf(transports);
+    }
+
+    /** {@return the names of all jobs, in the order of the table} */
+    public static List<String> allJobs() {
+        return Stream.concat(Job.ALL.stream().map(Job::name), OverheadJobs.NAMES.stream())
+                .toList();
+    }
+
+    /** {@return the names of the peers that jobs are compared with} */
+    public static List<String> allPeers() {
+        return Stream.of(JobLoad.values())
+                .flatMap(load -> load.peers().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** {@return the profiles that this machine has the cores for} */
+    public static List<String> allProfiles() {
+        return PeersSize.PROFILES;
+    }
+
+    int startsOf(final Job job) {
+        if (starts > 0) {
+            return starts;
+        }
+        return job.variant() == Job.Variant.WORST_START ? WORST_OF : 1;
+    }
+}
