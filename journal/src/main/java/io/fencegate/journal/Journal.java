@@ -3,7 +3,9 @@ package io.fencegate.journal;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.CeilingFile;
 import io.fencegate.journal.fencelog.FenceLog;
+import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.FenceLedger;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -41,6 +44,7 @@ public final class Journal implements AutoCloseable {
     private final long recoveryNs;
     private final JournalAppender appender;
     private final RecordReader reader;
+    private CeilingFile ceiling;
 
     private Journal(
             final JournalDirectory directory,
@@ -126,14 +130,15 @@ public final class Journal implements AutoCloseable {
                 throw new FloorMissingException(
                         directory.root(), "this journal is a copy, and the original may have newer fences");
             }
+            final StoredCeiling ceiling = readCeiling(directory, floor);
             final JournalStart start = JournalStart.recover(directory, table, handler);
             if (!isNew && (floor.token() > start.plan().floor() || floor.token() > 0 && !origin.isOriginal())) {
                 // The operator declares that fences were lost. On a copy, an interrupted start may already have stored
                 // the floor.
                 origin.onRestored();
             }
-            return startGeneration(
-                    new DirectoryStartSteps(directory, config, lock, origin, start.withFloor(floor)), table);
+            final JournalStart raised = start.withFloor(floor).withCeiling(directory, ceiling);
+            return startGeneration(new DirectoryStartSteps(directory, config, lock, origin, raised), table, ceiling);
         } catch (final Throwable e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -176,9 +181,21 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private static Journal startGeneration(final DirectoryStartSteps steps, final FenceLedger table) {
+    /** Reads the token ceiling. Only the operator's floor can replace one that is damaged. */
+    static StoredCeiling readCeiling(final JournalDirectory directory, final Floor floor) {
+        final StoredCeiling ceiling = StoredCeiling.read(directory);
+        if (ceiling.isDamaged() && !floor.isTold()) {
+            throw new FloorMissingException(
+                    directory.root(), "the gateway did not stop cleanly, and its token ceiling is damaged");
+        }
+        return ceiling;
+    }
+
+    private static Journal startGeneration(
+            final DirectoryStartSteps steps, final FenceLedger table, final StoredCeiling ceiling) {
         try {
             StartOrder.begin(steps.start.plan(), table, steps);
+            ceiling.remove(steps.directory);
             steps.start.saveTails(steps.directory, steps.config.freeFloorBytes());
             steps.lock.releaseStartupLock();
             return steps.journal;
@@ -303,6 +320,18 @@ public final class Journal implements AutoCloseable {
     /** {@return the fence log, which the event loop appends to and a sync agent syncs} */
     public FenceLog fenceLog() {
         return fenceLog;
+    }
+
+    /**
+     * Creates the file for a token ceiling, which a clean stop removes. Call it at most once, before any agent starts.
+     *
+     * @param sharedMemory a directory on a tmpfs, for the file that shows the next start whether fences were lost
+     * @return the file, which belongs to this journal
+     * @throws IOException if there is no space, or that directory is not on a tmpfs
+     */
+    public CeilingFile createCeiling(final Path sharedMemory) throws IOException {
+        ceiling = CeilingFile.create(directory, journalId, sharedMemory);
+        return ceiling;
     }
 
     /** {@return the journal's random identifier} */
@@ -448,7 +477,15 @@ public final class Journal implements AutoCloseable {
     public void close() {
         // Closing the segments reserves space for the next start, which may be all that is free. Steps that need space
         // therefore come first.
-        CloseHelper.closeAll(this::sync, this::renewOrigin, segments, fenceLog, lock);
+        CloseHelper.closeAll(this::sync, this::renewOrigin, this::removeCeiling, ceiling, segments, fenceLog, lock);
+    }
+
+    private void removeCeiling() {
+        if (ceiling != null) {
+            fenceLog.sync();
+            lock.check();
+            StoredCeiling.read(directory).remove(directory);
+        }
     }
 
     /** Checks the lock first: if the directory was replaced by a copy, that copy must not be marked original. */

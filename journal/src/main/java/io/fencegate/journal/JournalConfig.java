@@ -17,6 +17,7 @@ import java.nio.file.Path;
  * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and each
  *     resource's last record are kept regardless
  * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
+ * @param ceilingHeadroom how many tokens ahead the gateway syncs a token ceiling; see {@link #withCeilingHeadroom}
  */
 public record JournalConfig(
         Path directory,
@@ -25,7 +26,8 @@ public record JournalConfig(
         int fenceLogReserveLength,
         boolean isSynced,
         long retainedBytes,
-        long retainedNs) {
+        long retainedNs,
+        int ceilingHeadroom) {
     /** The default {@link #segmentLength()}: 64 MiB. */
     public static final long SEGMENT_LENGTH_DEFAULT = 64L << 20;
 
@@ -41,6 +43,9 @@ public record JournalConfig(
     /** No age limit; the default {@link #retainedNs()}. */
     public static final long RETAINED_NS_ALL = Long.MAX_VALUE;
 
+    /** The largest {@link #ceilingHeadroom()}: 1,048,576 tokens. */
+    public static final int CEILING_HEADROOM_MAX = 1 << 20;
+
     /**
      * Creates a configuration.
      *
@@ -54,6 +59,7 @@ public record JournalConfig(
      * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and
      *     each resource's last record are kept regardless
      * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
+     * @param ceilingHeadroom how many tokens ahead the gateway syncs a token ceiling; see {@link #withCeilingHeadroom}
      * @throws IllegalArgumentException if the directory is null or a value is out of range
      */
     public JournalConfig {
@@ -65,6 +71,33 @@ public record JournalConfig(
         check("fenceLogReserveLength", fenceLogReserveLength, 64 << 10, 256 << 20);
         check("retainedBytes", retainedBytes, 0, RETAINED_BYTES_ALL);
         check("retainedNs", retainedNs, 0, RETAINED_NS_ALL);
+        check("ceilingHeadroom", ceilingHeadroom, 0, CEILING_HEADROOM_MAX);
+    }
+
+    /**
+     * Creates a configuration without a token ceiling.
+     *
+     * @param directory the journal directory, created if necessary
+     * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
+     *     preallocated
+     * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
+     * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
+     * @param isSynced whether to expect continuous syncs and therefore avoid dirtying pages in advance; this does not
+     *     by itself make writes durable
+     * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and
+     *     each resource's last record are kept regardless
+     * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
+     * @throws IllegalArgumentException if the directory is null or a value is out of range
+     */
+    public JournalConfig(
+            final Path directory,
+            final long segmentLength,
+            final long freeFloorBytes,
+            final int fenceLogReserveLength,
+            final boolean isSynced,
+            final long retainedBytes,
+            final long retainedNs) {
+        this(directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, retainedBytes, retainedNs, 0);
     }
 
     /**
@@ -100,7 +133,14 @@ public record JournalConfig(
      */
     public JournalConfig withSyncs(final boolean isSynced) {
         return new JournalConfig(
-                directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, retainedBytes, retainedNs);
+                directory,
+                segmentLength,
+                freeFloorBytes,
+                fenceLogReserveLength,
+                isSynced,
+                retainedBytes,
+                retainedNs,
+                ceilingHeadroom);
     }
 
     /**
@@ -113,7 +153,35 @@ public record JournalConfig(
      */
     public JournalConfig withRetained(final long bytes, final long ageNs) {
         return new JournalConfig(
-                directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, bytes, ageNs);
+                directory,
+                segmentLength,
+                freeFloorBytes,
+                fenceLogReserveLength,
+                isSynced,
+                bytes,
+                ageNs,
+                ceilingHeadroom);
+    }
+
+    /**
+     * Returns a copy with which opens need not wait for a sync, because the gateway syncs a token ceiling ahead.
+     * After power loss it refuses every token up to that ceiling, and holders must heal. This applies only to a single
+     * gateway at durability {@code PROCESS}, with a seal key, the sequencer's tokens, and its driver on a tmpfs.
+     *
+     * @param headroom how many tokens ahead; 0, the default, makes every open wait for a sync
+     * @return the modified copy
+     * @throws IllegalArgumentException if the headroom is negative or above {@link #CEILING_HEADROOM_MAX}
+     */
+    public JournalConfig withCeilingHeadroom(final int headroom) {
+        return new JournalConfig(
+                directory,
+                segmentLength,
+                freeFloorBytes,
+                fenceLogReserveLength,
+                isSynced,
+                retainedBytes,
+                retainedNs,
+                headroom);
     }
 
     /** {@return whether a retention limit is set} */

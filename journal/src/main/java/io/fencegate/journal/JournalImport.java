@@ -34,8 +34,8 @@ import org.agrona.IoUtil;
  */
 public final class JournalImport {
     private static final String ID_FILE = "import.id";
-    private static final Pattern CONTENT =
-            Pattern.compile("writer\\.origin|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|" + KeptDirectory.NAME);
+    private static final Pattern CONTENT = Pattern.compile(
+            "writer\\.origin|fence\\.ceiling|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|" + KeptDirectory.NAME);
 
     private final Path source;
     private final Path target;
@@ -128,6 +128,7 @@ public final class JournalImport {
 
     private JournalReport start(final Floor floor) throws IOException {
         requireFloor(floor);
+        Journal.readCeiling(new JournalDirectory(source), floor);
         if (Files.exists(target)) {
             throw new JournalForeignException(target.toString(), "the member already has a journal");
         }

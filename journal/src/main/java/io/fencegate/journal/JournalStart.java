@@ -3,6 +3,7 @@ package io.fencegate.journal;
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.queue.SegmentRewrite;
 import io.fencegate.journal.queue.SegmentTail;
@@ -161,6 +162,19 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     /** Returns a copy with the operator's token floor applied. */
     JournalStart withFloor(final Floor floor) {
         return new JournalStart(journalId, plan.raisedTo(floor.token()), tails, elapsedNs);
+    }
+
+    /** Returns a copy whose token floor is above the ceiling, unless every acknowledged fence was recovered. */
+    JournalStart withCeiling(final JournalDirectory directory, final StoredCeiling ceiling) {
+        final long floor = ceiling.floor(directory, journalId, plan.end().entryOffset());
+        if (floor > plan.floor()) {
+            LOGGER.warn(
+                    "fences may have been lost with the page cache, so tokens up to the token ceiling are refused;"
+                            + " their holders must heal or acquire again: directory={} ceiling={}",
+                    directory.root(),
+                    ceiling.token());
+        }
+        return withFloor(new Floor(floor));
     }
 
     /**

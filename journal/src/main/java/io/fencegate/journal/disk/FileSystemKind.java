@@ -81,6 +81,11 @@ public final class FileSystemKind {
         return type;
     }
 
+    /** Returns whether the files exist only in memory, so that none outlives a reboot. */
+    public boolean isMemory() {
+        return "tmpfs".equals(type);
+    }
+
     /** Returns whether a write to an allocated block may need new space; false for unknown types. */
     public boolean isCopyOnWrite() {
         return COPY_ON_WRITE.contains(type);

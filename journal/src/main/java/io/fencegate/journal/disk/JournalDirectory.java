@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *   checkpoint.lock            locked while a checkpoint is replaced
  *   checkpoint-000000000003    every resource's state at one position; marks the directory as a journal
  *   fence-000000000003.log     fences raised since, and the synced position; continued in the next number
+ *   fence.ceiling              opens up to this token may have been acknowledged without a sync
  *   ….new                      a temporary file; garbage once its writer has exited
  *   trimmed-000000000812       after retention: every resource's state at the start of history
  *   gen-000000000001/          a generation: one run of the gateway
@@ -76,6 +77,11 @@ public final class JournalDirectory {
     /** Returns the file that distinguishes the journal from a copy. */
     public Path writerOrigin() {
         return root.resolve("writer.origin");
+    }
+
+    /** Returns the file that holds the token ceiling of a gateway that runs, or did not stop cleanly. */
+    public Path ceiling() {
+        return root.resolve("fence.ceiling");
     }
 
     /** Returns the path of a fence log file. Numbers start at 1. */

@@ -48,6 +48,7 @@ public final class FenceLog implements AutoCloseable {
     private volatile boolean isFailed;
     private volatile FenceLogFileWriter next;
     private volatile long fileNumber;
+    private volatile long appendingNumber;
     private volatile long appendedOffset;
     private volatile long syncedOffset;
 
@@ -225,6 +226,7 @@ public final class FenceLog implements AutoCloseable {
         }
         appending.successor(following);
         appending = following;
+        appendingNumber = following.number();
         appendingOffset = ENTRIES_OFFSET;
         next = null;
     }
@@ -358,6 +360,14 @@ public final class FenceLog implements AutoCloseable {
     /** Returns the number of the file being synced. All lower files are complete and on disk. Any thread. */
     public long fileNumber() {
         return fileNumber;
+    }
+
+    /**
+     * Returns whether appends have moved on from the file being synced. The synced position is stored in that file,
+     * which a checkpoint may now remove, so a sync is due even if no open waits for one. Any thread.
+     */
+    public boolean hasUnsyncedFile() {
+        return appendingNumber > fileNumber;
     }
 
     private void checkNotFailed() {

@@ -1,0 +1,127 @@
+package io.fencegate.journal.fencelog;
+
+import io.fencegate.journal.disk.FileSystemKind;
+import io.fencegate.journal.recovery.CeilingRecovery;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.UUID;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A file in shared memory that holds the end of the fence log at the last open that was acknowledged without a sync.
+ * It outlives the process, and has no older copy on a disk: it is either current or gone. A start that recovers the
+ * fence log up to that offset has therefore lost no acknowledged fence, whatever happened to the file system. The boot
+ * ID alone would not show that, because a remount or a failed write-back loses pages too.
+ *
+ * <pre>
+ *  0 journalId   8 the kernel's boot ID   24 offset
+ * </pre>
+ *
+ * <p>{@link #store} belongs to the event loop, and does not allocate.
+ */
+final class Witness implements AutoCloseable {
+    private static final String PREFIX = "fencegate-witness-";
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final int OFFSET_AT = 24;
+    private static final int LENGTH = 32;
+
+    private final Path path;
+    private final MappedByteBuffer mapping;
+    private final UnsafeBuffer buffer;
+
+    private Witness(final Path path, final MappedByteBuffer mapping) {
+        this.path = path;
+        this.mapping = mapping;
+        buffer = new UnsafeBuffer(mapping);
+    }
+
+    /** Creates a witness with a name that was never used, in a directory that must be on a tmpfs. */
+    static Witness create(final Path directory, final long journalId) throws IOException {
+        final FileSystemKind kind = FileSystemKind.below(directory);
+        if (!kind.isMemory()) {
+            throw new IOException("the shared-memory directory is not on a tmpfs: dir=" + directory + " type=" + kind);
+        }
+        final ByteBuffer content = content(journalId);
+        final Path path =
+                directory.toAbsolutePath().resolve(PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextLong()));
+        try (FileChannel channel = FileChannel.open(
+                path,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            // Writing allocates the page, so that a store to the mapping cannot fault.
+            while (content.hasRemaining()) {
+                channel.write(content);
+            }
+            return new Witness(path, channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH));
+        } catch (final IOException e) {
+            delete(path);
+            throw e;
+        }
+    }
+
+    /** Returns the offset in an earlier process's witness, if it has one. Anyone else's file counts as missing. */
+    static long read(final Path path, final long journalId, final UserPrincipal owner) {
+        try {
+            if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                    || !Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(owner)
+                    || Files.size(path) != LENGTH) {
+                return CeilingRecovery.NO_WITNESS;
+            }
+            final ByteBuffer found = ByteBuffer.wrap(Files.readAllBytes(path)).order(ByteOrder.nativeOrder());
+            return found.slice(0, OFFSET_AT).equals(content(journalId).limit(OFFSET_AT))
+                    ? found.getLong(OFFSET_AT)
+                    : CeilingRecovery.NO_WITNESS;
+        } catch (final IOException unreadable) {
+            return CeilingRecovery.NO_WITNESS;
+        }
+    }
+
+    private static ByteBuffer content(final long journalId) throws IOException {
+        final UUID boot;
+        try {
+            boot = UUID.fromString(Files.readString(BOOT_ID).strip());
+        } catch (final IllegalArgumentException malformed) {
+            throw new IOException("the boot ID is malformed: file=" + BOOT_ID, malformed);
+        }
+        return ByteBuffer.allocate(LENGTH)
+                .order(ByteOrder.nativeOrder())
+                .putLong(journalId)
+                .putLong(boot.getMostSignificantBits())
+                .putLong(boot.getLeastSignificantBits())
+                .clear();
+    }
+
+    /** Deletes a witness, if possible. One that stays is harmless, because no journal names it. */
+    static void delete(final Path path) {
+        if (path.toFile().getName().startsWith(PREFIX)) {
+            path.toFile().delete();
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    void store(final long offset) {
+        buffer.putLongVolatile(OFFSET_AT, offset);
+    }
+
+    /** Unmaps the file, and leaves it in place. */
+    @Override
+    public void close() {
+        BufferUtil.free(mapping);
+    }
+}
