@@ -1,6 +1,7 @@
 package io.fencegate.storage;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
@@ -107,6 +108,16 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
+     * Internal: syncs all fences and gives up the token ceiling, for a process that is about to halt without closing
+     * the gateway. Its next start then refuses no holder, even if shared memory is gone. Any thread may call it.
+     *
+     * @return false if that did not finish within 5 seconds
+     */
+    public boolean retireCeiling() {
+        return agents.retireCeiling(DRAIN_TIMEOUT_NS);
+    }
+
+    /**
      * Stops the gateway. Waits up to 5 seconds for pending responses to be sent, stops the threads, and syncs and
      * closes the journal. Later calls do nothing.
      */
@@ -145,7 +156,8 @@ public final class Gateway implements AutoCloseable {
 
         // 4. Start the agents for syncs, segments, keys and replays before the event loop needs them.
         final AppendedPosition appended = new AppendedPosition();
-        agents.startBackground(journal, appended, ReplayBounds.of(journal, config.durability()));
+        final TokenCeiling ceiling =
+                agents.startSingle(journal, appended, ReplayBounds.of(journal, config.durability()));
 
         // 5. Hand the recovered state to the event loop.
         startEventLoop();
@@ -157,7 +169,8 @@ public final class Gateway implements AutoCloseable {
                         config.durability(),
                         appended,
                         limits.payloadLengthMax(),
-                        config.scope()));
+                        config.scope(),
+                        ceiling));
         eventLoop.onBackgroundWork();
         awaitServing();
     }

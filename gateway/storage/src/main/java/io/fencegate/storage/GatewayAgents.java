@@ -5,15 +5,18 @@ import io.aeron.RethrowingErrorHandler;
 import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.fencelog.CeilingFile;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.admission.ConductorErrors;
 import io.fencegate.storage.admission.LoginContext;
 import io.fencegate.storage.durability.AppendedPosition;
+import io.fencegate.storage.durability.CeilingAgent;
 import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SealingAgent;
@@ -29,6 +32,7 @@ import io.fencegate.storage.replay.ReaderWakeUps;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplayBounds;
 import io.fencegate.storage.replay.ReplaySource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +48,8 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Internal: the agents around an event loop, for a single gateway and for a member of a replicated one. They admit
@@ -52,6 +58,8 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>Started and closed by one thread at a time.
  */
 public final class GatewayAgents implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Gateway.class);
+
     /** The pause between polls while waiting for the media driver's response. */
     private static final long AWAIT_NS = 1_000L;
 
@@ -79,6 +87,7 @@ public final class GatewayAgents implements AutoCloseable {
     private AgentRunner admissionRunner;
     private EventLoopAgent eventLoopAgent;
     private volatile GatewayErrors errors;
+    private volatile CeilingAgent ceilingAgent;
 
     /**
      * Reads the seal keys, and starts nothing.
@@ -148,6 +157,55 @@ public final class GatewayAgents implements AutoCloseable {
      * @param bounds how much of the journal may be replayed
      */
     public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
+        startSync(SyncAgent.ofFences(journal.fenceLog()));
+        startOthers(journal, appended, bounds);
+    }
+
+    /** Starts a single gateway's agents. Returns the token ceiling for its event loop. */
+    TokenCeiling startSingle(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
+        final CeilingFile file = mayUseCeiling() ? tryCreateCeiling(journal) : null;
+        if (file == null) {
+            startBackground(journal, appended, bounds);
+            return TokenCeiling.none();
+        }
+        final int headroom = config.journal().ceilingHeadroom();
+        final CeilingAgent agent = new CeilingAgent(journal.fenceLog(), file, headroom, clock);
+        runOnDemand(agent, agent::hasWork, config.threading().sync().get());
+        ceilingAgent = agent;
+        startOthers(journal, appended, bounds);
+        return agent.ceiling();
+    }
+
+    /** Returns whether no token ceiling is on disk any more. */
+    boolean retireCeiling(final long timeoutNs) {
+        final CeilingAgent agent = ceilingAgent;
+        try {
+            return agent == null || agent.end(timeoutNs);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** A refused token must be healable, and a write that survives power loss needs its holder to survive too. */
+    private boolean mayUseCeiling() {
+        return config.journal().ceilingHeadroom() > 0
+                && config.durability() == Durability.PROCESS
+                && sealer.hasKey()
+                && !config.scope().issuer().isExternal();
+    }
+
+    private CeilingFile tryCreateCeiling(final Journal journal) {
+        try {
+            return journal.createCeiling(
+                    Path.of(config.aeronDirectory()).toAbsolutePath().getParent());
+        } catch (final IOException unusable) {
+            LOGGER.info("no token ceiling, so every open waits for a sync: {}", unusable.toString());
+            return null;
+        }
+    }
+
+    private void startOthers(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
         startJournalAgents(journal, appended);
         startKeys();
@@ -250,7 +308,6 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     private void startJournalAgents(final Journal journal, final AppendedPosition appended) {
-        startSync(SyncAgent.ofFences(journal.fenceLog()));
         if (config.durability() == Durability.DISK) {
             startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
         }

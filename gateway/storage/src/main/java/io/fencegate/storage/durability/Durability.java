@@ -1,8 +1,8 @@
 package io.fencegate.storage.durability;
 
 /**
- * Public API: the failures that an acknowledged write survives. At both levels, a raised fence is synced to disk before
- * the open is acknowledged.
+ * Public API: the failures that an acknowledged write survives. At both levels, a raised fence, or a
+ * token ceiling above it, is synced to disk before the open is acknowledged.
  */
 public enum Durability {
     /**

@@ -71,7 +71,7 @@ final class OpenFlow {
         return verdict == Verdict.STALE_TOKEN || recorder.hasRoomForFence() ? verdict : Verdict.OVERLOADED;
     }
 
-    /** Raises the fence if the token is higher. The response waits until that fence is durable. */
+    /** Raises the fence if the token is higher. The response waits until that fence, or a ceiling, is durable. */
     void accept(final Session session, final Answer response, final long correlationId, final OpenRequest open) {
         int handle = fences.find(open);
         final long fenceOffset;
@@ -85,7 +85,8 @@ final class OpenFlow {
             fenceOffset = recorder.requestFenceSync();
         }
         fences.suspend(handle, session.number());
-        response.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
+        final long awaited = recorder.offsetToAwait(open.token(), fenceOffset);
+        response.open(correlationId, handle, open.token(), open.clientId(), awaited);
         response.bind(fences);
     }
 

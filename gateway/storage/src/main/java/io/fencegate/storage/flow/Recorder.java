@@ -106,6 +106,16 @@ public interface Recorder {
      */
     long requestFenceSync();
 
+    /**
+     * Returns the offset that must be synced before an open is acknowledged. By default that is its fence's; a
+     * recorder with a token ceiling returns 0 for the tokens that the ceiling covers.
+     *
+     * @param fenceOffset the result of {@link #logFence} or {@link #requestFenceSync}
+     */
+    default long offsetToAwait(final long token, final long fenceOffset) {
+        return fenceOffset;
+    }
+
     /** Journals a refusal, which is valid only during the call. */
     void appendRefused(RefusedRequest refused);
 }

@@ -221,7 +221,7 @@ public final class EventLoopAgent implements Agent {
 
     private GatewayRules servingRules(final Served recovered) {
         final Journal journal = recovered.journal();
-        final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended());
+        final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended(), recovered.ceiling());
         final RulesContext context = new RulesContext(
                 recovered.fences(),
                 recovered.sealer(),

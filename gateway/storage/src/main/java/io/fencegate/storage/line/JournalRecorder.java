@@ -2,6 +2,7 @@ package io.fencegate.storage.line;
 
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
@@ -19,9 +20,11 @@ final class JournalRecorder implements Recorder, SyncProgress {
     private final JournalAppender appender;
     private final FenceLog fenceLog;
     private final AppendedPosition appended;
+    private final TokenCeiling ceiling;
     private final RecordValues values = new RecordValues();
 
-    JournalRecorder(final Journal journal, final AppendedPosition appended) {
+    JournalRecorder(final Journal journal, final AppendedPosition appended, final TokenCeiling ceiling) {
+        this.ceiling = ceiling;
         this.journal = journal;
         this.appended = appended;
         appender = journal.appender();
@@ -124,6 +127,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
 
     @Override
     public long logFence(final int handle, final OpenRequest open) {
+        ceiling.onRaised(open.token());
         return fenceLog.append(
                 handle,
                 open.token(),
@@ -143,6 +147,11 @@ final class JournalRecorder implements Recorder, SyncProgress {
     @Override
     public long requestFenceSync() {
         return fenceLog.appendedOffset();
+    }
+
+    @Override
+    public long offsetToAwait(final long token, final long fenceOffset) {
+        return ceiling.offsetToAwait(token, fenceOffset);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.fencegate.storage.line;
 
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.Journal;
 import io.fencegate.storage.durability.AppendedPosition;
@@ -17,6 +18,7 @@ import io.fencegate.storage.durability.Durability;
  * @param appended publishes the position to sync
  * @param payloadLengthMax the maximum payload length in bytes
  * @param scope the token issuer and the partition that the gateway serves
+ * @param ceiling decides which opens need not wait for a sync
  */
 public record Served(
         FenceTable fences,
@@ -25,7 +27,20 @@ public record Served(
         Durability durability,
         AppendedPosition appended,
         int payloadLengthMax,
-        GatewayScope scope) {
+        GatewayScope scope,
+        TokenCeiling ceiling) {
+    /** Creates the state of a gateway whose opens all wait for a sync. */
+    public Served(
+            final FenceTable fences,
+            final Sealer sealer,
+            final Journal journal,
+            final Durability durability,
+            final AppendedPosition appended,
+            final int payloadLengthMax,
+            final GatewayScope scope) {
+        this(fences, sealer, journal, durability, appended, payloadLengthMax, scope, TokenCeiling.none());
+    }
+
     /** Creates the state of a gateway with {@link GatewayScope#DEFAULT}. */
     public Served(
             final FenceTable fences,

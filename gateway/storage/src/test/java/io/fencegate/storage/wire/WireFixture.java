@@ -51,6 +51,7 @@ public final class WireFixture implements AutoCloseable {
     SealKey.Source keys = SealKey.Source.of();
     Credentials credentials = CredentialBook.NONE;
     GatewayScope scope = GatewayScope.DEFAULT;
+    int ceilingHeadroom;
     long freeFloorBytes;
     long segmentLength = 1 << 20;
     /** How clients come that do not say it. */
@@ -132,7 +133,7 @@ public final class WireFixture implements AutoCloseable {
         return new GatewayConfig(
                 aeronDirectory,
                 new Endpoints(true, udpRequests, udpAnswers),
-                journal,
+                journal.withCeilingHeadroom(ceilingHeadroom),
                 durability,
                 fences,
                 limits,
