@@ -5,6 +5,7 @@ import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.JournalConfig;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.login.Admission;
@@ -84,6 +85,15 @@ public final class Settings {
                     + " a gateway crash (kill -9), but not power loss. disk:"
                     + " power loss too, because the write is synced before it is acknowledged. replicated:"
                     + " also the loss of a minority of 3 or 5 gateway members, with their disks.");
+
+    public static final Setting<Integer> JOURNAL_CEILING_HEADROOM = new Setting<>(
+            "journal.ceiling.headroom",
+            "1024",
+            Readers.integer(0, JournalConfig.CEILING_HEADROOM_MAX),
+            "How many tokens ahead the gateway syncs a token ceiling, 0 to 1048576. An open at or below the ceiling"
+                    + " does not wait for a sync. After power loss those tokens are refused, and their holders must"
+                    + " heal. With 0, every open waits for a sync. Applies only at durability process, with a seal key"
+                    + " and the sequencer's tokens.");
 
     public static final Setting<Long> JOURNAL_SEGMENT_LENGTH = new Setting<>(
             "journal.segment.length",
@@ -437,6 +447,7 @@ public final class Settings {
                 DRIVER_GROUP,
                 JOURNAL_DIRECTORY,
                 JOURNAL_DURABILITY,
+                JOURNAL_CEILING_HEADROOM,
                 JOURNAL_SEGMENT_LENGTH,
                 JOURNAL_FREE_FLOOR,
                 JOURNAL_RETAIN_LENGTH,

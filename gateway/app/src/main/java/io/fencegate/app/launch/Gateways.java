@@ -89,6 +89,7 @@ public final class Gateways {
             warmUp(configuration, aeronDirectory, terminal);
             final Gateway gateway = components.add(
                     Gateway.launch(config, floor, (agent, cause) -> onFailure(agent, aeronDirectory, cause)));
+            components.add(ProcessHalt.onDriverLost(gateway::retireCeiling));
             warnOfCopies(config.journal().directory(), terminal);
             return gateway;
         } catch (final FloorMissingException missing) {
@@ -258,6 +259,7 @@ public final class Gateways {
                                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
                                 configuration.get(Settings.JOURNAL_FREE_FLOOR),
                                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT)
+                        .withCeilingHeadroom(configuration.get(Settings.JOURNAL_CEILING_HEADROOM))
                         .withRetained(
                                 configuration
                                         .get(Settings.JOURNAL_RETAIN_LENGTH)

@@ -3,6 +3,8 @@ package io.fencegate.app.launch;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.ServerLog;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.event.Level;
 
@@ -14,6 +16,7 @@ import org.slf4j.event.Level;
  */
 public final class ProcessHalt {
     private static final AtomicBoolean STOPPED = new AtomicBoolean();
+    private static final List<Runnable> ON_DRIVER_LOST = new CopyOnWriteArrayList<>();
 
     private ProcessHalt() {}
 
@@ -21,6 +24,12 @@ public final class ProcessHalt {
     public static void haltOnUncaughtException() {
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> halt(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
+    }
+
+    /** Adds a bounded step to a halt for a lost media driver, which leaves the journal sound. Closing removes it. */
+    static AutoCloseable onDriverLost(final Runnable step) {
+        ON_DRIVER_LOST.add(step);
+        return () -> ON_DRIVER_LOST.remove(step);
     }
 
     /**
@@ -35,7 +44,9 @@ public final class ProcessHalt {
                 ServerLog.write(
                         Level.ERROR,
                         "stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
-
+                if (exitCode == ExitCode.LOST) {
+                    ON_DRIVER_LOST.forEach(Runnable::run);
+                }
             } finally {
                 Runtime.getRuntime().halt(exitCode.code());
             }
