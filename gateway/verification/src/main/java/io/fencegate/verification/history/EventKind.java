@@ -116,7 +116,13 @@ public enum EventKind {
     READER_REFUSED,
 
     /** A new holder has caught up, and its state is what this reader has delivered: op, resource, token. */
-    TAKEN_OVER;
+    TAKEN_OVER,
+
+    /** A gateway's token ceiling is on disk: token, which is 0 if it was retired. */
+    CEILING_STORED,
+
+    /** A start may have lost fences, and refuses every token up to its ceiling: token. */
+    CEILING_APPLIED;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "Test durability under simulated power loss.",
             "Cuts power to a simulated disk under a writing gateway, keeping only random sectors of"
                     + " the disk's cache. Remounts its ext4 file system and checks the journal"
-                    + " against every response."
+                    + " against every response. Durability process runs with and without a token ceiling."
         },
         footer = {
             "",
@@ -40,13 +40,17 @@ import picocli.CommandLine.Spec;
             "Example:",
             "  $ fencegate chaos powercut --cuts 20",
             "",
-            "Exit codes: 0 every fence survived, as did every write acknowledged at durability disk;"
+            "Exit codes: 0 no fence was lost without a floor above it, and no write acknowledged at durability disk;"
                     + " 2 usage error; 3 skipped because mounting is not permitted; 4 data was lost (the"
                     + " journal is kept and its path printed)."
         })
 public final class PowercutCommand implements Callable<Integer> {
     private static final int CUTS_PER_JOURNAL = 5;
     private static final int KILLS_BEFORE_MAX = 3;
+
+    /** Small, so that a round has opens above the token ceiling, below it, and during its renewal. */
+    private static final int HEADROOM = 4;
+
     private static final String FREE_FLOOR = "8m";
 
     private final Terminal terminal;
@@ -95,15 +99,17 @@ public final class PowercutCommand implements Callable<Integer> {
         terminal.printNotice("cutting power " + cuts + " times at each durability: seed=" + drawn + " ...");
         boolean isKept = true;
         for (final Durability durability : Durability.values()) {
-            isKept &= run(durability, new Random(drawn));
+            isKept &= run(durability, durability == Durability.PROCESS ? HEADROOM : 0, new Random(drawn));
         }
+        isKept &= run(Durability.PROCESS, 0, new Random(drawn));
         return (isKept ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
-    private boolean run(final Durability durability, final Random chance) {
+    private boolean run(final Durability durability, final int headroom, final Random chance) {
         final boolean writesSurvive = durability == Durability.DISK;
         final List<String> settings = List.of(
                 Settings.JOURNAL_DURABILITY.name() + "=" + durability.name().toLowerCase(Locale.ROOT),
+                Settings.JOURNAL_CEILING_HEADROOM.name() + "=" + headroom,
                 Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
         try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-powercut-");
                 PluggedDisk disk = new PluggedDisk(stage.directory());
@@ -127,7 +133,7 @@ public final class PowercutCommand implements Callable<Integer> {
                                 : rounds.forget(journals.next(), chance.nextInt(KILLS_BEFORE_MAX)));
                 done += count;
             }
-            print(durability, done, rounds, result);
+            print(durability, headroom, done, rounds, result);
             if (!result.isKept()) {
                 terminal.printError(
                         result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
@@ -137,10 +143,15 @@ public final class PowercutCommand implements Callable<Integer> {
     }
 
     private void print(
-            final Durability durability, final int done, final CrashRounds rounds, final ComparisonResult result) {
+            final Durability durability,
+            final int headroom,
+            final int done,
+            final CrashRounds rounds,
+            final ComparisonResult result) {
         terminal.print(result.appendTo(new ResultLine()
                         .with("cuts", done)
                         .with("durability", durability.name().toLowerCase(Locale.ROOT))
+                        .with("ceilingHeadroom", headroom)
                         .with("cutInStart", rounds.endedInStart())
                         .with("pendingMost", rounds.pendingMost()))
                 .line(output.json()));

@@ -6,6 +6,8 @@ import java.util.List;
  * The faults: what storage systems have got wrong before, planted into one method each. Immutable; any thread.
  */
 final class Controls {
+    private static final String CEILING = "io.fencegate.core.fence.TokenCeiling";
+    private static final String CEILING_RECOVERY = "io.fencegate.journal.recovery.CeilingRecovery";
     private static final String LEDGER = "io.fencegate.journal.recovery.FenceLedger";
     private static final String FENCES = "io.fencegate.core.fence.OffHeapFenceTable";
     private static final String SUCCESSION = "io.fencegate.core.lease.ActiveLeases";
@@ -267,7 +269,31 @@ final class Controls {
                             FENCES,
                             "checkOpen",
                             "{ int known = find($1); if (known >= 0 && $1.token() == token(known)) return " + VERDICT
-                                    + ".STALE_TOKEN; }")));
+                                    + ".STALE_TOKEN; }")),
+            Control.of(
+                    "a start ignores the token ceiling",
+                    "S3",
+                    1,
+                    3000,
+                    Patch.body(CEILING_RECOVERY, "floor", "{ return 0L; }")),
+            Control.of(
+                    "an open below the ceiling leaves no witness",
+                    "S3",
+                    1,
+                    3000,
+                    Patch.call(CEILING, "offsetToAwait", "LongConsumer.accept", "{ }")),
+            Control.of(
+                    "a ceiling is used before it is on disk",
+                    "S3",
+                    1,
+                    300,
+                    Patch.before(CEILING, "onRaised", "{ if (headroom > 0) ceiling = Math.max(ceiling, $1); }")),
+            Control.of(
+                    "a start applies the ceiling after kill -9",
+                    "L2",
+                    1,
+                    300,
+                    Patch.body(CEILING_RECOVERY, "floor", "{ return $1 == 0L ? 0L : $1 + 1L; }")));
 
     private Controls() {}
 }

@@ -74,9 +74,12 @@ class SimulatedTraceTest {
         assertTrue(verdict.sentence().contains("is no AnswerOpen of the gateway"), verdict.sentence());
     }
 
-    /** {@code Fencing.tla} has neither batches nor deletions. */
+    /** {@code Fencing.tla} has no batches, deletions or token ceiling. */
     private static Stream<Plan> plans() {
-        return Stream.iterate(1L, seed -> seed + 1).map(Plan::of).filter(plan -> !plan.hasLogs());
+        return Stream.iterate(1L, seed -> seed + 1)
+                .map(Plan::of)
+                .filter(plan -> !plan.hasLogs())
+                .filter(plan -> plan.settings().gateway().disk().ceilingHeadroom() == 0);
     }
 
     private static TreeSet<String> resources(final History history) {

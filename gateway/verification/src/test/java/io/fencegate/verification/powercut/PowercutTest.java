@@ -37,5 +37,7 @@ class PowercutTest {
         assertEquals("disk", lost.group(1));
         assertTrue(Long.parseLong(lost.group(2)) > 0, run::toString);
         assertEquals("0", lost.group(3));
+        assertTrue(run.out().contains("durability=process ceilingHeadroom=4"), run::toString);
+        assertTrue(run.out().contains("durability=process ceilingHeadroom=0"), run::toString);
     }
 }

@@ -21,6 +21,8 @@ public final class Scene {
             EventKind.FENCE_RAISED,
             EventKind.OPEN_TAKEN,
             EventKind.FENCE_SYNCED,
+            EventKind.CEILING_STORED,
+            EventKind.CEILING_APPLIED,
             EventKind.OPEN_ANSWERED,
             EventKind.APPENDED,
             EventKind.TRIMMED,

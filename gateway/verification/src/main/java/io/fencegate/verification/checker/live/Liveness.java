@@ -41,6 +41,8 @@ public final class Liveness implements Checker {
     private long healedNs = NEVER;
     private long nowNs;
     private long reclaimed;
+    private long ceiling;
+    private boolean mayHaveLostFences;
 
     /** Begins. @param scene of the history @param boundNs within which @param findings that are added to */
     public Liveness(final Scene scene, final long boundNs, final Findings findings) {
@@ -57,6 +59,7 @@ public final class Liveness implements Checker {
             case HEALED -> healedNs = event.atNs();
             case FAULT -> onFault(event);
             case FENCE_RECLAIMED -> reclaimed = Math.max(reclaimed, event.token());
+            case CEILING_APPLIED -> ceiling = mayHaveLostFences ? Math.max(ceiling, event.token()) : ceiling;
             case APPENDED -> {
                 if (event.isDeletion()) {
                     written.remove(event.resource());
@@ -79,6 +82,7 @@ public final class Liveness implements Checker {
         isStaleWrong &= !scene.isDirectoryLoss(event);
         if (scene.isPowerLoss(event) || scene.isDirectoryLoss(event)) {
             written.clear();
+            mayHaveLostFences = true;
         }
     }
 
@@ -127,6 +131,7 @@ public final class Liveness implements Checker {
         } else if (property == Property.L2
                 && end.says(Verdict.STALE_TOKEN)
                 && isStaleWrong
+                && call.called().token() > ceiling
                 && !isBelowReclaimed(call)) {
             findings.check(
                     property,

@@ -12,8 +12,8 @@ import java.util.Map;
 
 /**
  * S3 as gateway and journal show it: per resource tokens never fall in the order of the journal, while it is written and
- * when all is over, and no write stands there but under its own fence; an OPENED leaves only when its fence is on disk,
- * and nothing below it is appended afterwards.
+ * when all is over, and no write stands there but under its own fence; an OPENED leaves only when its fence, or a token
+ * ceiling above it, is on disk, and nothing below it is appended afterwards.
  *
  * <p>One thread.
  */
@@ -29,6 +29,7 @@ public final class FenceOrder implements Checker {
     private final Map<Place, Raised> raised = new HashMap<>();
     private final Map<Place, Long> synced = new HashMap<>();
     private final Map<String, Long> recoveredAt = new HashMap<>();
+    private final Map<String, Long> ceilings = new HashMap<>();
     private final Scene scene;
     private final Findings findings;
 
@@ -56,9 +57,11 @@ public final class FenceOrder implements Checker {
             }
             case TRIMMED -> onWritten(place, event);
             case FENCE_SYNCED -> synced.merge(place, event.token(), Math::max);
+            case CEILING_STORED -> ceilings.put(event.actor(), event.token());
             case OPEN_ANSWERED -> onAnswered(place, event);
             case RECOVERED -> {
                 recoveredAt.put(event.actor(), index);
+                ceilings.remove(event.actor());
                 appended.retractAbove(event.position());
             }
             case JOURNALED_FENCE -> {
@@ -108,7 +111,9 @@ public final class FenceOrder implements Checker {
                 && fence.index < recoveredAt.getOrDefault(place.gateway, -1L);
         findings.check(
                 Property.S3,
-                isRecovered || synced.getOrDefault(place, 0L) >= event.token(),
+                isRecovered
+                        || synced.getOrDefault(place, 0L) >= event.token()
+                        || ceilings.getOrDefault(place.gateway, 0L) >= event.token(),
                 () -> "an open was answered before its fence was on disk: resource=" + place.resource + " token="
                         + Token.describe(event.token()),
                 fence == null ? null : fence.event,

@@ -24,6 +24,7 @@ public final class JournalComparison {
     private final boolean writesSurvive;
     private final long[] sequences;
     private long records;
+    private long floor;
     private long lost;
     private long repeated;
     private long altered;
@@ -85,6 +86,7 @@ public final class JournalComparison {
         switch (record.kind()) {
             case FENCE_RAISED -> onFence(record);
             case WRITE_ACCEPTED -> onWrite(record);
+            case GENERATION_STARTED -> floor = record.token();
             default -> {
                 // Nobody was promised anything about the others.
             }
@@ -152,7 +154,10 @@ public final class JournalComparison {
     }
 
     private void seekFence(final WriteLedger ledger) {
+        // Only power loss may replace a fence with a token floor above it.
+        final boolean isBelowFloor = !writesSurvive && ledger.grant().token() < floor;
         if (ledger.isOpened()
+                && !isBelowFloor
                 && fences.getOrDefault(ledger.grant().resource(), 0L)
                         < ledger.grant().token()) {
             fencesLost++;

@@ -20,6 +20,16 @@ public interface DiskListener {
     /** The journal is on disk up to here. */
     void onSynced(long position);
 
+    /** A token ceiling is on disk; 0 if it was retired. */
+    default void onCeilingStored(final long token) {
+        // Only a history needs it.
+    }
+
+    /** A start refuses every token up to this ceiling. */
+    default void onCeilingApplied(final long token) {
+        // Only a history needs it.
+    }
+
     /** A trim was journaled. */
     default void onTrimmed(final int handle, final long token, final long offsetBefore) {
         // Only a history needs it.

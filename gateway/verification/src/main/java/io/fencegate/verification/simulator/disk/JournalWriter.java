@@ -2,7 +2,9 @@ package io.fencegate.verification.simulator.disk;
 
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.journal.recovery.CeilingRecovery;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.CheckpointOrder;
 import io.fencegate.journal.recovery.CheckpointSteps;
@@ -32,10 +34,12 @@ import org.agrona.DirectBuffer;
  */
 public final class JournalWriter implements Recorder, SyncProgress {
     private static final int BATCHES_PER_SEGMENT = 4;
+    private static final long CEILING_IDLE_NS = 2_000_000_000L;
 
     private final SimulatedDisk disk;
     private final DiskSettings settings;
     private final DiskListener listener;
+    private final TokenCeiling ceiling;
     private final List<DiskRecord> records = new ArrayList<>();
     private long generation;
     private long recovered;
@@ -57,6 +61,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
         this.disk = disk;
         this.settings = settings;
         this.listener = listener;
+        ceiling = new TokenCeiling(settings.ceilingHeadroom(), CEILING_IDLE_NS, offset -> disk.witness = offset);
     }
 
     /**
@@ -84,13 +89,19 @@ public final class JournalWriter implements Recorder, SyncProgress {
     public long start(final long told, final RecoveryHandler handler) {
         try (FenceLedger ledger = new FenceLedger(disk.journalId)) {
             final RecoveryPlan found = disk.isMade ? recover(ledger, handler) : RecoveryPlan.NEW;
-            final RecoveryPlan plan = found.raisedTo(told);
+            final long floor = CeilingRecovery.floor(disk.ceiling, disk.witness, found.end().entryOffset());
+            final RecoveryPlan plan = found.raisedTo(Math.max(told, floor));
             recovered = plan.position();
             listener.onRecovered(plan.generationNext(), recovered);
             if (disk.startsBatchAt(recovered + 1)) {
                 listener.onBatchTorn();
             }
+            if (floor > 0) {
+                listener.onCeilingApplied(disk.ceiling);
+            }
             StartOrder.begin(plan, ledger, new Start());
+            disk.ceiling = 0;
+            disk.witness = 0;
             return plan.floor();
         }
     }
@@ -305,6 +316,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
     @Override
     public long logFence(final int handle, final OpenRequest open) {
         step();
+        ceiling.onRaised(open.token());
         disk.entries.add(new DiskEntry(handle, nameOf(open), open.token(), open.clientId(), open.seal(), syncedOffset));
         return disk.endOffset();
     }
@@ -321,6 +333,11 @@ public final class JournalWriter implements Recorder, SyncProgress {
     public long requestFenceSync() {
         listener.onOpenTaken();
         return disk.endOffset();
+    }
+
+    @Override
+    public long offsetToAwait(final long token, final long fenceOffset) {
+        return ceiling.offsetToAwait(token, fenceOffset);
     }
 
     @Override
@@ -423,7 +440,22 @@ public final class JournalWriter implements Recorder, SyncProgress {
 
     /** Whether there is something to sync. @return true if so */
     public boolean isSyncDue() {
+        if (settings.ceilingHeadroom() > 0) {
+            return ceiling.isSyncAwaited(syncedOffset);
+        }
         return disk.endOffset() > syncedOffset || settings.isSyncedFirst() && position > syncedPosition;
+    }
+
+    /** Returns the ceiling to store after the next sync, or {@link TokenCeiling#UNCHANGED}. */
+    public long beginCeilingChange(final long nowNs) {
+        return ceiling.beginChange(disk.endOffset(), nowNs);
+    }
+
+    /** Completes a change of the ceiling. */
+    public void storeCeiling(final long token) {
+        disk.ceiling = token;
+        listener.onCeilingStored(token);
+        ceiling.onStored(token);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.disk;
 
+import io.fencegate.journal.recovery.CeilingRecovery;
 import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,11 @@ public final class SimulatedDisk {
     long slotPosition;
     long slotPositionOnDisk;
     long positionOnDisk;
+    long ceiling;
+
+    /** In shared memory, which outlives the page cache if only the disk lost power. */
+    long witness = CeilingRecovery.NO_WITNESS;
+
     boolean isMade;
     private boolean isStalled;
 
@@ -161,6 +167,9 @@ public final class SimulatedDisk {
      * @param chance decides what of the unsynced is there
      */
     public void losePower(final Chance chance) {
+        if (ceiling > 0 && chance.once(50)) {
+            witness = CeilingRecovery.NO_WITNESS;
+        }
         loseEntries(chance);
         if (chance.once(50)) {
             slotOffset = slotOffsetOnDisk;

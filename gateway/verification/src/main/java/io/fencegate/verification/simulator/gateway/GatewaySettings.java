@@ -30,6 +30,17 @@ public record GatewaySettings(
         return !keys.read().isEmpty();
     }
 
+    /** Returns a copy with a token ceiling, if the product would use one with these settings. */
+    public GatewaySettings withCeiling(final int headroom) {
+        if (disk.isSyncedFirst() || !isSealed()) {
+            return this;
+        }
+        final DiskSettings other =
+                new DiskSettings(false, disk.syncMinNs(), disk.syncMaxNs(), disk.recordsMax(), headroom);
+        return new GatewaySettings(
+                resourcesMax, payloadLengthMax, sessions, other, keys, requestsPerTurn, recoveryNs, blockedPercent);
+    }
+
     /** The same with other keys. @param other source of keys @return a copy */
     public GatewaySettings with(final SealKey.Source other) {
         return new GatewaySettings(

@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.storage.flow.RulesContext;
@@ -230,7 +231,11 @@ public final class SimulatedGateway extends Actor {
     }
 
     private void syncIfDue() {
-        if (!isServing || isSyncing || disk.isStalled() || !journal.isSyncDue()) {
+        if (!isServing || isSyncing || disk.isStalled()) {
+            return;
+        }
+        final long ceiling = journal.beginCeilingChange(clockNs());
+        if (ceiling == TokenCeiling.UNCHANGED && !journal.isSyncDue()) {
             return;
         }
         isSyncing = true;
@@ -239,6 +244,9 @@ public final class SimulatedGateway extends Actor {
         later(chance.between(settings.disk().syncMinNs(), settings.disk().syncMaxNs()), () -> {
             isSyncing = false;
             journal.synced(offset, position);
+            if (ceiling != TokenCeiling.UNCHANGED) {
+                journal.storeCeiling(ceiling);
+            }
             wake(0);
         });
     }
@@ -343,6 +351,17 @@ public final class SimulatedGateway extends Actor {
                     .resource(nameOf(handle))
                     .token(token)
                     .offset(offsetBefore));
+        }
+
+        @Override
+        public void onCeilingStored(final long token) {
+            history.add(event(EventKind.CEILING_STORED).token(token));
+        }
+
+        @Override
+        public void onCeilingApplied(final long token) {
+            tally.count(FaultKind.CEILING_APPLIED);
+            history.add(event(EventKind.CEILING_APPLIED).token(token));
         }
 
         @Override

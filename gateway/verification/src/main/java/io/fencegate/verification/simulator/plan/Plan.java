@@ -72,7 +72,7 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
         addLosses(new Chance(seed).of("directory"), endNs, stimuli);
         LogPlans.add(seed, false, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
-        return new Plan(seed, settings, List.copyOf(stimuli));
+        return new Plan(seed, settings.withCeiling(new Chance(seed).of("ceiling")), List.copyOf(stimuli));
     }
 
     /** By a chance of their own, so that worlds without them are as they would be. */

@@ -78,6 +78,12 @@ public record WorldSettings(
                 clients, resources, longerTtlMs, zombiePercent, network, oneNode, gateway, times, members);
     }
 
+    /** Adds a token ceiling to half of the gateways that can have one. Its headroom is small, to force renewals. */
+    WorldSettings withCeiling(final Chance chance) {
+        final GatewaySettings single = chance.once(50) ? gateway.withCeiling((int) chance.between(1, 16)) : gateway;
+        return new WorldSettings(clients, resources, ttlMs, zombiePercent, network, cluster, single, times, replicas);
+    }
+
     private static NetworkSettings network(final Chance chance) {
         final boolean isDatagram = chance.once(35);
         final long delayMinNs = chance.between(5_000, MILLI_NS);

@@ -17,6 +17,8 @@ public enum FaultKind {
     GATEWAY_START_BROKEN("gateway died while it started"),
     /** The gateway dies while it writes a checkpoint. */
     CHECKPOINT_BROKEN("gateway died while it wrote a checkpoint"),
+    /** A start may have lost fences, and refuses the tokens up to its ceiling. */
+    CEILING_APPLIED("token ceiling applied"),
     /** The gateway's directory is gone; an operator tells a floor. */
     DIRECTORY_LOST("gateway's directory lost"),
     /** The gateway's directory is put back to a backup; an operator tells a floor. */
