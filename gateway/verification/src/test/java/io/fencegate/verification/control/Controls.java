@@ -272,26 +272,26 @@ final class Controls {
                                     + ".STALE_TOKEN; }")),
             Control.of(
                     "a start ignores the token ceiling",
-                    "S3",
-                    1,
-                    3000,
+                    "STATE",
+                    239,
+                    300,
                     Patch.body(CEILING_RECOVERY, "floor", "{ return 0L; }")),
             Control.of(
                     "an open below the ceiling leaves no witness",
-                    "S3",
-                    1,
-                    3000,
+                    "STATE",
+                    465,
+                    300,
                     Patch.call(CEILING, "offsetToAwait", "LongConsumer.accept", "{ }")),
             Control.of(
                     "a ceiling is used before it is on disk",
                     "S3",
-                    1,
+                    4,
                     300,
                     Patch.before(CEILING, "onRaised", "{ if (headroom > 0) ceiling = Math.max(ceiling, $1); }")),
             Control.of(
                     "a start applies the ceiling after kill -9",
                     "L2",
-                    1,
+                    131,
                     300,
                     Patch.body(CEILING_RECOVERY, "floor", "{ return $1 == 0L ? 0L : $1 + 1L; }")));
 

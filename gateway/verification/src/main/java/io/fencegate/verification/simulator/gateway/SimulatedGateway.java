@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.recovery.RecordHandler;
@@ -24,7 +25,10 @@ import io.fencegate.verification.simulator.world.Agenda;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.FaultKind;
 import io.fencegate.verification.simulator.world.FaultTally;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -45,6 +49,7 @@ public final class SimulatedGateway extends Actor {
     private final FaultTally tally;
     private final History history;
     private final FrontEnd frontEnd;
+    private final Map<String, Long> acknowledged = new TreeMap<>();
 
     private SimulatedDisk disk;
     private SimulatedDisk backup;
@@ -149,6 +154,7 @@ public final class SimulatedGateway extends Actor {
         final FenceRecovery recovery = new FenceRecovery(fences, "simulated", settings.isSealed(), () -> {});
         try {
             fences.raiseFloor(journal.start(floorTold, recovery));
+            checkAcknowledgedFences();
             // From now on the directory knows it.
             floorTold = 0;
         } catch (final ProcessDiedException died) {
@@ -170,6 +176,17 @@ public final class SimulatedGateway extends Actor {
                 clockNs());
         isServing = true;
         wake(0);
+    }
+
+    /** Clients would notice a fence that a ceiling failed to replace only if an older holder came back in time. */
+    private void checkAcknowledgedFences() {
+        acknowledged.forEach((resource, token) -> {
+            final UnsafeBuffer name = new UnsafeBuffer(resource.getBytes(StandardCharsets.UTF_8));
+            if (fences.tokenLeast(fences.find(new OpenRequest().name(name, 0, name.capacity()))) < token) {
+                throw new IllegalStateException(
+                        "an acknowledged fence is lost: resource=" + resource + " token=" + token);
+            }
+        });
     }
 
     private String nameOf(final int handle) {
@@ -279,6 +296,9 @@ public final class SimulatedGateway extends Actor {
 
         @Override
         public void onOpened(final Answer answer) {
+            if (settings.disk().ceilingHeadroom() > 0) {
+                acknowledged.merge(nameOf(answer.handle()), answer.token(), Math::max);
+            }
             history.add(event(EventKind.OPEN_ANSWERED)
                     .resource(nameOf(answer.handle()))
                     .clientId(answer.clientId())
