@@ -45,7 +45,8 @@ class JournalCeilingTest {
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(Files.isWritable(SHARED_MEMORY) && FileSystemKind.below(SHARED_MEMORY).isMemory());
+        assumeTrue(Files.isWritable(SHARED_MEMORY)
+                && FileSystemKind.below(SHARED_MEMORY).isMemory());
         memory = Files.createTempDirectory(SHARED_MEMORY, "ceiling-test");
         running = temporary.resolve("running");
         journal = JournalRig.open(running);
@@ -146,7 +147,8 @@ class JournalCeilingTest {
         System.arraycopy(before, staleOffset, torn, staleOffset, 2048);
         Files.write(ceilingOf(crashed), torn);
 
-        assertEquals(2 * CEILING, StoredCeiling.read(new JournalDirectory(crashed)).token());
+        assertEquals(
+                2 * CEILING, StoredCeiling.read(new JournalDirectory(crashed)).token());
     }
 
     @Test
@@ -214,8 +216,9 @@ class JournalCeilingTest {
     @Test
     void theGoldenBytesAreRead() throws IOException {
         final Path directory = Files.createDirectory(temporary.resolve("golden"));
-        final byte[] copy = HexFormat.of().parseHex("b22a0a9d2b00000046454e4345434c310104000000010000"
-                + "2f6465762f73686d2f66656e6365676174652d7769746e6573732d30313233343536373839616263646566");
+        final byte[] copy = HexFormat.of()
+                .parseHex("b22a0a9d2b00000046454e4345434c310104000000010000"
+                        + "2f6465762f73686d2f66656e6365676174652d7769746e6573732d30313233343536373839616263646566");
         Files.write(ceilingOf(directory), Arrays.copyOf(copy, 4096));
 
         assertEquals(

@@ -123,7 +123,8 @@ class CeilingWireTest {
             final Reply refused = open(alice, FIRST);
             assertEquals("OpenRefused STALE_TOKEN", refused.brief());
             assertEquals(Sealer.of(KEY).proof(floor, 0, NAME, 0, NAME.capacity()), refused.get("proof"));
-            assertEquals("WriteRefused STALE_TOKEN", alice.write(0, FIRST, 1, "late").brief());
+            assertEquals(
+                    "WriteRefused STALE_TOKEN", alice.write(0, FIRST, 1, "late").brief());
             assertEquals("OpenRefused STALE_TOKEN", open(alice, floor - 1).brief());
             assertEquals(OPENED, open(alice, floor).brief());
         }
@@ -207,7 +208,8 @@ class CeilingWireTest {
 
     private long witnessed() {
         try {
-            final byte[] witness = Files.readAllBytes(StoredCeiling.read(journal).witness());
+            final byte[] witness =
+                    Files.readAllBytes(StoredCeiling.read(journal).witness());
             return new UnsafeBuffer(witness).getLong(24);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

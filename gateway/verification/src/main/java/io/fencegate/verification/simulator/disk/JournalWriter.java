@@ -89,7 +89,8 @@ public final class JournalWriter implements Recorder, SyncProgress {
     public long start(final long told, final RecoveryHandler handler) {
         try (FenceLedger ledger = new FenceLedger(disk.journalId)) {
             final RecoveryPlan found = disk.isMade ? recover(ledger, handler) : RecoveryPlan.NEW;
-            final long floor = CeilingRecovery.floor(disk.ceiling, disk.witness, found.end().entryOffset());
+            final long floor = CeilingRecovery.floor(
+                    disk.ceiling, disk.witness, found.end().entryOffset());
             final RecoveryPlan plan = found.raisedTo(Math.max(told, floor));
             recovered = plan.position();
             listener.onRecovered(plan.generationNext(), recovered);
