@@ -9,17 +9,27 @@ public final class Doctor {
 
     /** Checks this machine, and returns the findings in a fixed order. The journal directory need not exist yet. */
     public static List<Finding> run(final Profile profile, final Path journalDirectory) {
-        return run(new LinuxHost(), profile, journalDirectory);
+        return run(profile, 1, journalDirectory);
+    }
+
+    /** Like the other form, for a machine that runs the given number of pinned event loops. */
+    public static List<Finding> run(final Profile profile, final int eventLoops, final Path journalDirectory) {
+        return run(new LinuxHost(), profile, eventLoops, journalDirectory);
     }
 
     /** Checks a host, and returns the findings in a fixed order. The journal directory need not exist yet. */
     static List<Finding> run(final HostInfo host, final Profile profile, final Path journalDirectory) {
+        return run(host, profile, 1, journalDirectory);
+    }
+
+    private static List<Finding> run(
+            final HostInfo host, final Profile profile, final int eventLoops, final Path journalDirectory) {
         final ProcessorChecks processor = new ProcessorChecks(host, profile);
         final MemoryChecks memory = new MemoryChecks(host, profile);
         final VolumeChecks volume = new VolumeChecks(host, profile);
         return List.of(
                 new JvmCheck(host).jvm(),
-                processor.cores(),
+                processor.cores(eventLoops),
                 processor.governor(),
                 processor.clockSource(),
                 memory.hugePages(),

@@ -3,6 +3,7 @@ package io.fencegate.tuning;
 import io.fencegate.tuning.cpu.ControlGroup;
 import io.fencegate.tuning.cpu.CorePlan;
 import io.fencegate.tuning.cpu.CpuList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,12 @@ final class ProcessorChecks {
     }
 
     Finding cores() {
+        return cores(1);
+    }
+
+    Finding cores(final int eventLoops) {
         if ("pinned".equals(settings.get("threads.mode"))) {
-            return plannedCores();
+            return plannedCores(eventLoops);
         }
         final int spinning = spinningThreads();
         final Set<Integer> pinned = CpuList.parse(settings.getOrDefault("threads.cores", ""));
@@ -69,18 +74,16 @@ final class ProcessorChecks {
                 fix);
     }
 
-    private Finding plannedCores() {
+    private Finding plannedCores(final int eventLoops) {
         final String why = "the event loop needs a core to itself; whatever else runs there delays every request";
         try {
             final CorePlan plan = CorePlan.of(
-                    host::text,
-                    CpuList.parse(settings.getOrDefault("threads.cores", "")).stream()
-                            .findFirst());
+                    host::text, eventLoops, List.copyOf(CpuList.parse(settings.getOrDefault("threads.cores", ""))));
             return Finding.of(
                     "cores",
                     plan.warnings().isEmpty() ? Health.OK : Health.WARN,
-                    "eventLoop=" + plan.eventLoop().id() + " others=" + CpuList.format(plan.others()) + " isolated="
-                            + plan.eventLoop().isIsolated(),
+                    "eventLoop=" + CpuList.join(plan.eventLoopIds()) + " others=" + CpuList.format(plan.others())
+                            + " isolated=" + plan.isIsolated(),
                     why,
                     "fencegate plan");
         } catch (final IllegalArgumentException unusable) {

@@ -74,6 +74,18 @@ class DoctorTest {
     }
 
     @Test
+    void threePinnedMembersOnOneHostNeedFourCores() {
+        final Profile pinned = Profile.named("pinned");
+        final Finding enough = new ProcessorChecks(host, pinned).cores(3);
+        assertEquals(Health.OK, enough.health());
+        assertTrue(enough.found().startsWith("eventLoop=7,6,5 "), enough::found);
+
+        final Finding tooFew = new ProcessorChecks(host.processors(3), pinned).cores(3);
+        assertEquals(Health.FAIL, tooFew.health());
+        assertTrue(tooFew.found().contains("4 usable cores"), tooFew::found);
+    }
+
+    @Test
     void oneCoreIsToBeMendedForALaptop() {
         host.processors(1);
         assertEquals(Health.WARN, laptop("cores").health());

@@ -5,50 +5,84 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Where the threads of a pinned gateway run.
+ * Where the threads of a host's pinned gateway, or of its pinned gateway members, run.
  *
- * @param eventLoop the CPU on which the event loop spins
+ * @param eventLoops the CPU on which each event loop spins, never empty
  * @param others the CPUs of every other thread, never empty
  */
-public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> others) {
+public record CorePlan(Topology topology, List<Cpu> eventLoops, SortedSet<Integer> others) {
     /**
-     * Plans for a host. The event loop prefers an isolated CPU, then one whose SMT siblings are isolated too, then a
-     * physical core without CPU 0 (which handles most of the kernel's housekeeping), then a NUMA node with room for the
-     * other threads, then the highest number.
+     * Plans for a host with one event loop.
      *
      * @param chosen the event loop's CPU, or empty to choose one
      * @throws IllegalArgumentException if there are fewer than two CPUs, or the chosen one cannot be used
      */
     public static CorePlan of(final KernelFiles files, final Optional<Integer> chosen) {
-        final Topology topology = Topology.read(files);
-        final Cpu eventLoop = chosen.isEmpty()
-                ? best(topology)
-                : Topology.find(files, chosen.get())
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "the event loop's core is offline or outside this process's cpuset: core="
-                                        + chosen.get() + " usableCores=[" + CpuList.format(topology.ids()) + "]"));
-        final Predicate<Cpu> isOther = cpu -> cpu.id() != eventLoop.id();
-        final Predicate<Cpu> isApart = cpu -> !eventLoop.siblings().contains(cpu.id());
-        final Predicate<Cpu> isScheduled = cpu -> !cpu.isIsolated();
-        final SortedSet<Integer> others = Stream.of(neighbourOf(eventLoop), isApart.and(isScheduled), isApart, isOther)
-                .map(topology::ids)
-                .filter(ids -> !ids.isEmpty())
-                .findFirst()
-                .orElseThrow(() -> tooFew(topology));
-        return new CorePlan(topology, eventLoop, others);
+        return of(files, 1, chosen.stream().toList());
     }
 
     /**
-     * Returns the CPUs to keep free of other work: the event loop's, and its siblings unless other threads need them.
+     * Plans for a host. Each event loop in turn prefers a physical core without another event loop, then an isolated
+     * CPU, then one whose SMT siblings are isolated too, then a physical core without CPU 0 (which handles most of the
+     * kernel's housekeeping), then a NUMA node with room for the other threads, then the highest number.
+     *
+     * @param count the number of event loops, at least 1
+     * @param chosen the CPU of each event loop, or empty to choose them
+     * @throws IllegalArgumentException if no CPU is left for the other threads, or the chosen ones cannot be used
+     */
+    public static CorePlan of(final KernelFiles files, final int count, final List<Integer> chosen) {
+        final Topology topology = Topology.read(files);
+        if (!chosen.isEmpty() && (chosen.size() != count || Set.copyOf(chosen).size() != count)) {
+            throw new IllegalArgumentException(
+                    "each event loop takes one core of its own: eventLoops=" + count + " cores=" + chosen);
+        }
+        final List<Cpu> loops = new ArrayList<>();
+        while (loops.size() < count) {
+            loops.add(
+                    chosen.isEmpty()
+                            ? best(topology, loops).orElseThrow(() -> tooFew(topology, count))
+                            : find(files, topology, chosen.get(loops.size())));
+        }
+        final Predicate<Cpu> isOther = cpu -> loops.stream().noneMatch(loop -> loop.id() == cpu.id());
+        final Predicate<Cpu> isApart = cpu -> isApart(cpu, loops);
+        final Predicate<Cpu> isScheduled = isApart.and(cpu -> !cpu.isIsolated());
+        final Predicate<Cpu> isNear = isScheduled.and(cpu -> isOnNodeOf(cpu, loops));
+        final SortedSet<Integer> others = Stream.of(isNear, isScheduled, isApart, isOther)
+                .map(topology::ids)
+                .filter(ids -> !ids.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> tooFew(topology, count));
+        return new CorePlan(topology, List.copyOf(loops), others);
+    }
+
+    /** Returns the CPU of the first event loop. */
+    public Cpu eventLoop() {
+        return eventLoops.get(0);
+    }
+
+    /** Returns the numbers of the event loops' CPUs, in the order of the event loops. */
+    public List<Integer> eventLoopIds() {
+        return eventLoops.stream().map(Cpu::id).toList();
+    }
+
+    /** Returns whether every event loop has an isolated CPU. */
+    public boolean isIsolated() {
+        return eventLoops.stream().allMatch(Cpu::isIsolated);
+    }
+
+    /**
+     * Returns the CPUs to keep free of other work: the event loops', and their siblings unless other threads need them.
      */
     public SortedSet<Integer> reserved() {
-        final SortedSet<Integer> reserved = new TreeSet<>(eventLoop.siblings());
+        final SortedSet<Integer> reserved = new TreeSet<>();
+        eventLoops.forEach(loop -> reserved.addAll(loop.siblings()));
         reserved.removeAll(others);
         return reserved;
     }
@@ -67,27 +101,47 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
     /** Returns this plan's weaknesses, one sentence each. */
     public List<String> warnings() {
         final List<String> warnings = new ArrayList<>();
-        if (!eventLoop.isIsolated()) {
-            warnings.add(
-                    "core " + eventLoop.id() + " is not isolated, so other processes and interrupts can run on it");
+        for (final Cpu loop : eventLoops) {
+            if (!loop.isIsolated()) {
+                warnings.add("core " + loop.id() + " is not isolated, so other processes and interrupts can run on it");
+            }
         }
-        if (!reserved().containsAll(eventLoop.siblings())) {
-            warnings.add("there is one physical core, so the other threads run on the event loop's SMT sibling");
+        if (eventLoops.stream().map(Cpu::siblings).distinct().count() < eventLoops.size()) {
+            warnings.add("some event loops share a physical core");
         }
-        if (!topology.ids(cpu -> cpu.node() == eventLoop.node()).containsAll(others)) {
+        if (!topology.ids(cpu -> isApart(cpu, eventLoops)).containsAll(others)) {
+            warnings.add("no physical core is left, so the other threads run on an event loop's SMT sibling");
+        }
+        if (!topology.ids(cpu -> isOnNodeOf(cpu, eventLoops)).containsAll(others)) {
             warnings.add("the other threads run on another NUMA node than the event loop");
         }
         return warnings;
     }
 
-    private static Cpu best(final Topology topology) {
+    private static Optional<Cpu> best(final Topology topology, final List<Cpu> taken) {
         return topology.usable().stream()
-                .max(Comparator.comparing(Cpu::isIsolated)
+                .filter(cpu -> !taken.contains(cpu))
+                .max(Comparator.comparing((Cpu cpu) -> isApart(cpu, taken))
+                        .thenComparing(Cpu::isIsolated)
                         .thenComparing(cpu -> topology.isolated().containsAll(cpu.siblings()))
                         .thenComparing(cpu -> !cpu.siblings().contains(0))
                         .thenComparing(cpu -> topology.usable().stream().anyMatch(neighbourOf(cpu)))
-                        .thenComparing(Cpu::id))
-                .orElseThrow(() -> tooFew(topology));
+                        .thenComparing(Cpu::id));
+    }
+
+    private static Cpu find(final KernelFiles files, final Topology topology, final int id) {
+        return Topology.find(files, id)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the event loop's core is offline or outside this process's cpuset: core=" + id
+                                + " usableCores=[" + CpuList.format(topology.ids()) + "]"));
+    }
+
+    private static boolean isApart(final Cpu cpu, final List<Cpu> eventLoops) {
+        return eventLoops.stream().noneMatch(loop -> loop.siblings().contains(cpu.id()));
+    }
+
+    private static boolean isOnNodeOf(final Cpu cpu, final List<Cpu> eventLoops) {
+        return eventLoops.stream().anyMatch(loop -> loop.node() == cpu.node());
     }
 
     private static Predicate<Cpu> neighbourOf(final Cpu eventLoop) {
@@ -96,9 +150,12 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
                 && !eventLoop.siblings().contains(cpu.id());
     }
 
-    private static IllegalArgumentException tooFew(final Topology topology) {
+    private static IllegalArgumentException tooFew(final Topology topology, final int count) {
+        final String need = count == 1
+                ? "a pinned event loop needs Linux and 2 usable cores, one for itself"
+                : count + " pinned gateway members on one host need Linux and " + (count + 1)
+                        + " usable cores, one for each event loop";
         return new IllegalArgumentException(
-                "a pinned event loop needs Linux and 2 usable cores, one for itself and one for all other threads: usableCores=["
-                        + CpuList.format(topology.ids()) + "]");
+                need + " and one for all other threads: usableCores=[" + CpuList.format(topology.ids()) + "]");
     }
 }

@@ -1,10 +1,12 @@
 package io.fencegate.tuning.cpu;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The kernel's text form of a set of CPUs, such as {@code 0-3,8}. */
@@ -48,5 +50,10 @@ public final class CpuList {
             }
         }
         return text.toString();
+    }
+
+    /** Formats CPUs in the given order and without ranges, as settings list them. */
+    public static String join(final List<Integer> cpus) {
+        return cpus.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -88,6 +88,57 @@ class CorePlanTest {
                 plan(3).kernelArguments());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # CPUs | SMT | nodes | isolated | event loops | reserved | others | a warning
+              4 | 1 | 1 | ''      | 3,2,1    | 1-3     | 0    | core 2 is not isolated
+              8 | 2 | 1 | ''      | 7,6,5    | 1-3,5-7 | 0,4  | core 5 is not isolated
+              8 | 2 | 1 | 1,5     | 5,7,6    | 1-3,5-7 | 0,4  | core 7 is not isolated
+              6 | 2 | 1 | ''      | 5,4,3    | 3-5     | 0-2  | no physical core is left
+              4 | 2 | 1 | ''      | 3,2,1    | 1-3     | 0    | share a physical core
+             16 | 1 | 2 | ''      | 15,14,13 | 13-15   | 8-12 | core 13 is not isolated
+              6 | 1 | 2 | 3-5     | 5,4,3    | 3-5     | 0-2  | another NUMA node
+            """)
+    void threeEventLoopsGetACoreEach(final ArgumentsAccessor row) {
+        host(row.getInteger(0), row.getInteger(1), row.getInteger(2));
+        files.put(SYSTEM + "cpu/isolated", row.getString(3));
+
+        final CorePlan plan = planThree(List.of());
+
+        assertEquals(row.getString(4), CpuList.join(plan.eventLoopIds()));
+        assertEquals(row.getString(5), CpuList.format(plan.reserved()));
+        assertEquals(row.getString(6), CpuList.format(plan.others()));
+        assertTrue(plan.warnings().toString().contains(row.getString(7)), plan.warnings()::toString);
+    }
+
+    @Test
+    void threeEventLoopsNeedFourCores() {
+        for (int cpus = 1; cpus <= 3; cpus++) {
+            host(cpus, 1, 1);
+            assertTrue(refusalOfThree(List.of()).contains("4 usable cores"));
+        }
+    }
+
+    @Test
+    void chosenCoresKeepTheirOrderAndAreOneForEachEventLoop() {
+        host(8, 1, 1);
+
+        assertEquals(List.of(2, 5, 1), planThree(List.of(2, 5, 1)).eventLoopIds());
+        assertEquals("0,3-4,6-7", CpuList.format(planThree(List.of(2, 5, 1)).others()));
+        assertTrue(refusalOfThree(List.of(2, 5)).contains("cores=[2, 5]"));
+        assertTrue(refusalOfThree(List.of(2, 5, 2)).contains("cores=[2, 5, 2]"));
+        assertTrue(refusalOfThree(List.of(2, 5, 8)).contains("core=8"));
+    }
+
+    private String refusalOfThree(final List<Integer> chosen) {
+        return assertThrows(IllegalArgumentException.class, () -> planThree(chosen))
+                .getMessage();
+    }
+
+    private CorePlan planThree(final List<Integer> chosen) {
+        return CorePlan.of(path -> Optional.ofNullable(files.get(path)), 3, chosen);
+    }
+
     private String refusal(final Integer chosen) {
         return assertThrows(IllegalArgumentException.class, () -> plan(chosen)).getMessage();
     }
