@@ -291,11 +291,13 @@ public final class ClusterNode implements AutoCloseable {
         hosted.configure(context);
         watchJoins(context);
         consensusModule = ConsensusModule.launch(context);
-        container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
+        final ClusteredServiceContainer.Context serviceContext = idleStrategies.service(contexts.container(
                 new FailStopService(
                         hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
                 this::onServiceError,
-                () -> onComponentLost("service container"))));
+                () -> onComponentLost("service container")));
+        hosted.configure(serviceContext);
+        container = ClusteredServiceContainer.launch(serviceContext);
         extendImageLinger(container.context().aeron().context());
         return consensusModule.context();
     }

@@ -2,6 +2,7 @@ package io.fencegate.cluster;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.maintenance.ServiceHooks;
@@ -56,6 +57,11 @@ public interface HostedService extends ServiceHooks {
 
     /** Changes the consensus module's context, after the node has filled it in and just before it is launched. */
     default void configure(final ConsensusModule.Context context) {
+        // The node's settings are complete.
+    }
+
+    /** Changes the service container's context, after the node has filled it in and just before it is launched. */
+    default void configure(final ClusteredServiceContainer.Context context) {
         // The node's settings are complete.
     }
 

@@ -4,6 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.membership.LogPositions;
@@ -236,7 +237,14 @@ public final class GatewayMember implements AutoCloseable {
             if (repair == null) {
                 report(reason, message, cause);
             } else {
-                new Thread(() -> restart(repair), "gw-" + memberId + "-restart").start();
+                // Through a factory, because this thread may be pinned, and the next run would inherit its core.
+                final Thread thread = config.node()
+                        .threading()
+                        .factories()
+                        .apply(ClusterThread.MAINTENANCE)
+                        .newThread(() -> restart(repair));
+                thread.setName("gw-" + memberId + "-restart");
+                thread.start();
             }
         }
 

@@ -2,6 +2,7 @@ package io.fencegate.replica;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
@@ -25,6 +26,7 @@ import io.fencegate.replica.transfer.Peers;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
 
 /** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
 final class HostedReplica implements HostedService, AutoCloseable {
@@ -141,6 +143,15 @@ final class HostedReplica implements HostedService, AutoCloseable {
                         memberContext.disk()::isLow,
                         memberContext.quorum(),
                         doorbell::wake));
+    }
+
+    @Override
+    public void configure(final ClusteredServiceContainer.Context context) {
+        if (config.eventLoop() == EventLoopSetup.NONE) {
+            return;
+        }
+        final IdleStrategy idle = new ServiceIdleStrategy(context.idleStrategy(), service::isOpen, config.eventLoop());
+        context.idleStrategySupplier(() -> idle);
     }
 
     @Override

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
  * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints, durability and the
  *     limit on pending responses are replaced by the member's
  * @param floor the token floor if this member creates the cluster's journal, else ignored
+ * @param eventLoop prepares the thread that runs the event loop
  */
-public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) {
+public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor, EventLoopSetup eventLoop) {
     /** The number of consecutive ports of a member: requests, responses, consensus, log, catch-up and archive. */
     public static final int PORTS = 6;
 
@@ -85,7 +86,10 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 ThreadingConfig.of(IdlePolicy.WAKE),
                 MAINTENANCE);
         return new MemberConfig(
-                node, GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)), Floor.UNTOLD);
+                node,
+                GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)),
+                Floor.UNTOLD,
+                EventLoopSetup.NONE);
     }
 
     /**
@@ -111,12 +115,17 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
 
     /** Returns a copy with other limits, keys, credentials and journal settings. */
     public MemberConfig withGateway(final GatewayConfig other) {
-        return new MemberConfig(node, other, floor);
+        return new MemberConfig(node, other, floor, eventLoop);
     }
 
     /** Returns a copy with another token floor for a new journal. */
     public MemberConfig withFloor(final Floor other) {
-        return new MemberConfig(node, gateway, other);
+        return new MemberConfig(node, gateway, other, eventLoop);
+    }
+
+    /** Returns a copy that prepares its event loop's thread in another way. */
+    public MemberConfig withEventLoop(final EventLoopSetup other) {
+        return new MemberConfig(node, gateway, floor, other);
     }
 
     /**
@@ -131,13 +140,13 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
             final StorageConfig storage, final ThreadingConfig threading, final MaintenanceConfig maintenance) {
         final NodeConfig other =
                 new NodeConfig(ROLE, node.memberId(), node.members(), storage, node.timings(), threading, maintenance);
-        return new MemberConfig(other, gateway, floor);
+        return new MemberConfig(other, gateway, floor, eventLoop);
     }
 
     /** Returns a copy with other heartbeat and election timeouts. */
     public MemberConfig withTimings(final ClusterTimings timings) {
         final NodeConfig other = new NodeConfig(
                 ROLE, node.memberId(), node.members(), node.storage(), timings, node.threading(), node.maintenance());
-        return new MemberConfig(other, gateway, floor);
+        return new MemberConfig(other, gateway, floor, eventLoop);
     }
 }

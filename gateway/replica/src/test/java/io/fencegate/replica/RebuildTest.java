@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.JournalCheckpoint;
@@ -25,10 +28,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +119,45 @@ class RebuildTest {
         write(FIRST_WRITES);
 
         assertEquals(numbers(written), cluster.finish());
+    }
+
+    @Test
+    void aMemberThatRestartsItselfKeepsItsThreadSettings() throws IOException {
+        final int member = stopCurrentFollower();
+        flipBitInFirstPayload(cluster.directory(member).resolve("archive"), ".rec");
+        final List<Thread> created = new CopyOnWriteArrayList<>();
+        final List<String> setUp = new CopyOnWriteArrayList<>();
+        final AtomicBoolean hasPolled = new AtomicBoolean();
+        final ThreadFactory recording = task -> {
+            final Thread thread = new Thread(task);
+            created.add(thread);
+            return thread;
+        };
+        final ThreadingConfig threading =
+                new ThreadingConfig(IdlePolicy.WAKE, thread -> recording, UnaryOperator.identity());
+        final EventLoopSetup polling = current -> {
+            setUp.add(Thread.currentThread().getName());
+            final IdleStrategy backoff = new BackoffIdleStrategy();
+            return new WorkCountIdleStrategy(workCount -> {
+                hasPolled.set(true);
+                backoff.idle(workCount);
+            });
+        };
+
+        cluster.start(
+                member,
+                config -> config.withEventLoop(polling)
+                        .withNode(
+                                config.node().storage(),
+                                threading,
+                                config.node().maintenance()));
+        cluster.awaitNotice("moved its Raft directory");
+        write(FIRST_WRITES);
+
+        assertEquals(numbers(written), cluster.finish());
+        assertEquals(Set.of("gw-" + member + "-service"), Set.copyOf(setUp));
+        assertTrue(hasPolled.get());
+        assertTrue(created.stream().anyMatch(thread -> thread.getName().equals("gw-" + member + "-restart")));
     }
 
     @Test
