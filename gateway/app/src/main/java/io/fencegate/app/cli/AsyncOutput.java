@@ -38,6 +38,12 @@ public final class AsyncOutput {
         EXECUTOR.execute(printer);
     }
 
+    /** Starts the thread and keeps it. Otherwise a thread that logs starts it, and passes on its own CPU affinity. */
+    public static void keepThread() {
+        EXECUTOR.allowCoreThreadTimeOut(false);
+        EXECUTOR.prestartCoreThread();
+    }
+
     /** Waits up to a second for the messages that are queued. */
     static void flush() {
         final CountDownLatch written = new CountDownLatch(1);

@@ -58,7 +58,8 @@ public final class Settings {
             "Cores for the gateway's threads. With threads.mode=dedicated, a list such as" + " 2,3,3 in the order "
                     + String.join(", ", Threading.NAMES)
                     + "; the first is the event loop, and unlisted threads are not pinned."
-                    + " With pinned, only the event loop's core, or empty for the one that plan proposes."
+                    + " With pinned, only the event loop's core, or empty for the one that plan proposes;"
+                    + " for several gateway members on one host, a core for each."
                     + " With shared, it must be empty.");
 
     public static final Setting<List<Integer>> DRIVER_CORES = new Setting<>(
@@ -187,14 +188,16 @@ public final class Settings {
             "",
             Readers.list(Readers.integer(0, 1023)),
             "Cores for a gateway member's threads, in the order of sequencer.cores. The service thread runs the"
-                    + " event loop. Unlisted threads are not pinned. A single gateway uses threads.cores instead.");
+                    + " event loop. Unlisted threads are not pinned. A single gateway, and a member with"
+                    + " threads.mode=pinned, use threads.cores instead.");
 
     public static final Setting<IdlePolicy> GATEWAY_IDLE = new Setting<>(
             "gateway.idle",
             "wake",
             Readers.choice(IdlePolicy.class),
             "Idle strategy of a gateway member's threads, with the values of sequencer.idle. spin needs four cores in"
-                    + " gateway.cores and one member per process. A single gateway uses threads.idle instead.");
+                    + " gateway.cores and one member per process. A single gateway uses threads.idle instead,"
+                    + " as does a member's event loop with threads.mode=pinned.");
 
     public static final Setting<Optional<Path>> GATEWAY_CREDENTIALS_FILE = new Setting<>(
             "gateway.credentials.file",

@@ -1,26 +1,31 @@
 package io.fencegate.app.cores;
 
+import io.fencegate.app.cli.AsyncOutput;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.ThreadsIdle;
 import io.fencegate.app.config.ThreadsMode;
 import io.fencegate.app.cores.ProcessThreads.Task;
+import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.CorePlan;
 import io.fencegate.tuning.cpu.CpuList;
+import io.fencegate.tuning.cpu.Topology.Cpu;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * {@code threads.mode=pinned}: puts the event loop on its core and every other thread of the process on the others. A
- * thread that starts later inherits the affinity of the one that starts it, and the event loop starts none.
+ * {@code threads.mode=pinned}: puts each event loop on its core and every other thread of the process on the others. A
+ * thread that starts later inherits the affinity of the one that starts it, and an event loop starts none.
  *
  * <p>The main thread.
  */
@@ -29,50 +34,88 @@ public final class Pinning {
     private static final int PASSES_MAX = 20;
 
     private final CorePlan plan;
+    private final List<Cpu> eventLoops;
+    private final ThreadsIdle idle;
     private final Set<Integer> configuredCores = new TreeSet<>();
 
-    private Pinning(final Configuration configuration, final CorePlan plan) {
+    /** Null unless this process runs gateway members. */
+    private MemberPinning members;
+
+    private Pinning(final Configuration configuration, final CorePlan plan, final EventLoops loops) {
         this.plan = plan;
+        eventLoops = plan.eventLoops().subList(loops.first(), loops.first() + loops.own());
+        idle = configuration.get(Settings.THREADS_IDLE);
         for (final Setting<List<Integer>> setting : List.of(Settings.DRIVER_CORES, Settings.SEQUENCER_CORES)) {
-            if (configuration.get(setting).contains(plan.eventLoop().id())) {
-                throw new ConfigurationException("the event loop's core cannot be shared: core="
-                        + plan.eventLoop().id() + " " + setting.name() + "=" + configuration.text(setting)
-                        + "; choose another core there or in threads.cores");
+            for (final int core : configuration.get(setting)) {
+                if (plan.eventLoopIds().contains(core)) {
+                    throw new ConfigurationException("the event loop's core cannot be shared: core=" + core + " "
+                            + setting.name() + "=" + configuration.text(setting)
+                            + "; choose another core there or in threads.cores");
+                }
+                configuredCores.add(core);
             }
-            configuredCores.addAll(configuration.get(setting));
         }
     }
 
     /**
-     * Plans the layout without applying it.
+     * Plans the layout of a single gateway, or of all members of a replicated one, without applying it.
      *
      * @return empty unless {@code threads.mode=pinned}
      * @throws ConfigurationException if this host lacks the cores for the configuration
      */
     public static Optional<Pinning> of(final Configuration configuration) {
+        return of(configuration, EventLoops.ofProcess(configuration));
+    }
+
+    /** Like {@link #of(Configuration)}, for a process that runs member {@code id} of {@code gateway.members}. */
+    public static Optional<Pinning> ofMember(final Configuration configuration, final int id) {
+        return of(configuration, EventLoops.ofMember(configuration, id));
+    }
+
+    private static Optional<Pinning> of(final Configuration configuration, final EventLoops loops) {
         return configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
-                ? Optional.of(new Pinning(configuration, plan(configuration)))
+                ? Optional.of(new Pinning(configuration, plan(configuration, loops.count()), loops))
                 : Optional.empty();
     }
 
-    /** Plans the layout for this host. The event loop gets the first of {@code threads.cores}, if that is set. */
+    /** Plans the layout for this host. The event loops get {@code threads.cores}, if that is set. */
     static CorePlan plan(final Configuration configuration) {
-        final Optional<Integer> core = chosenCore(configuration);
+        return plan(configuration, EventLoops.ofHost(configuration).count());
+    }
+
+    private static CorePlan plan(final Configuration configuration, final int count) {
+        final List<Integer> cores = chosenCores(configuration, count);
         try {
-            return CorePlan.of(new LinuxHost()::text, core);
+            return CorePlan.of(new LinuxHost()::text, count, cores);
         } catch (final IllegalArgumentException unusable) {
             throw new ConfigurationException(
                     unusable.getMessage() + "; make the cores available to the process, or use --profile laptop");
         }
     }
 
-    private static Optional<Integer> chosenCore(final Configuration configuration) {
+    private static List<Integer> chosenCores(final Configuration configuration, final int count) {
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
-        if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) != ThreadsMode.DEDICATED) {
-            throw new ConfigurationException("threads.mode=pinned takes one core, the event loop's: threads.cores="
-                    + configuration.text(Settings.THREADS_CORES) + "; list one core or leave it empty");
+        if (count == 1 && configuration.get(Settings.THREADS_MODE) == ThreadsMode.DEDICATED) {
+            return cores.stream().limit(1).toList();
         }
-        return cores.stream().findFirst();
+        if (cores.isEmpty() || cores.size() == count && Set.copyOf(cores).size() == count) {
+            return cores;
+        }
+        final String setting = "threads.cores=" + configuration.text(Settings.THREADS_CORES);
+        throw new ConfigurationException(
+                count == 1
+                        ? "threads.mode=pinned takes one core, the event loop's: " + setting
+                                + "; list one core or leave it empty"
+                        : "threads.mode=pinned takes one core for each gateway member on this host: members=" + count
+                                + " " + setting + "; list " + count + " different cores or leave it empty");
+    }
+
+    /** Returns the configuration of a gateway member whose event loop takes this process's next core. */
+    public MemberConfig place(final MemberConfig member) {
+        if (members == null) {
+            members = new MemberPinning(eventLoopIds(), plan.others(), idle);
+        }
+        return members.place(member);
     }
 
     /**
@@ -82,11 +125,16 @@ public final class Pinning {
      * @throws CommandException USAGE if a thread cannot be moved
      */
     public String apply() {
-        return apply(true);
+        if (members == null) {
+            return apply(tasks -> tasks.stream().anyMatch(this::isEventLoop));
+        }
+        // A member's event loop logs its changes of leadership.
+        AsyncOutput.keepThread();
+        return apply(tasks -> members.areAllPinned());
     }
 
     /**
-     * Plans for a driver or a sequencer, which stays off the core that a pinned gateway with the same settings takes.
+     * Plans for a driver or a sequencer, which stays off the cores that a pinned gateway with the same settings takes.
      *
      * @return empty unless {@code threads.mode=pinned} and this process has a choice of cores
      * @throws ConfigurationException if the settings for cores conflict
@@ -95,22 +143,23 @@ public final class Pinning {
         if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
             return Optional.empty();
         }
-        final Optional<Integer> core = chosenCore(configuration);
+        final EventLoops loops = EventLoops.ofHost(configuration);
+        final List<Integer> cores = chosenCores(configuration, loops.count());
         final CorePlan plan;
         try {
-            plan = CorePlan.of(new LinuxHost()::text, core);
+            plan = CorePlan.of(new LinuxHost()::text, loops.count(), cores);
         } catch (final IllegalArgumentException confinedByOperator) {
             return Optional.empty();
         }
-        return Optional.of(new Pinning(configuration, plan));
+        return Optional.of(new Pinning(configuration, plan, loops));
     }
 
     /** Like {@link #apply()}, for a process without an event loop. */
     public String keepOffEventLoopCore() {
-        return apply(false);
+        return apply(tasks -> tasks.stream().noneMatch(this::isEventLoop));
     }
 
-    private String apply(final boolean hasEventLoop) {
+    private String apply(final Predicate<List<Task>> hasItsEventLoops) {
         final ProcessThreads threads = new ProcessThreads();
         List<Task> misplaced = List.of();
         for (int pass = 0; pass < PASSES_MAX; pass++) {
@@ -118,29 +167,33 @@ public final class Pinning {
             misplaced = tasks.stream()
                     .filter(task -> !task.cpus().equals(coresOf(task)))
                     .toList();
-            if (misplaced.isEmpty() && tasks.stream().anyMatch(Pinning::isEventLoop) == hasEventLoop) {
+            if (misplaced.isEmpty() && hasItsEventLoops.test(tasks)) {
                 return describe(tasks);
             }
             misplaced.forEach(task -> threads.tryMove(task.id(), coresOf(task)));
         }
         throw new CommandException(
                 ExitCode.USAGE,
-                "cannot set the threads' affinities: eventLoopCore="
-                        + plan.eventLoop().id() + " otherCores=" + CpuList.format(plan.others()) + " threads="
+                "cannot set the threads' affinities: eventLoopCore=" + CpuList.join(eventLoopIds()) + " otherCores="
+                        + CpuList.format(plan.others()) + " threads="
                         + misplaced.stream().map(Task::name).toList()
                         + "; allow sched_setaffinity on these cores, or use --profile laptop");
     }
 
     private Set<Integer> coresOf(final Task task) {
         if (isEventLoop(task)) {
-            return Set.of(plan.eventLoop().id());
+            return members == null ? Set.of(plan.eventLoop().id()) : task.cpus();
         }
         final boolean isPinnedBySetting = task.cpus().size() == 1 && configuredCores.containsAll(task.cpus());
         return isPinnedBySetting ? task.cpus() : plan.others();
     }
 
-    private static boolean isEventLoop(final Task task) {
-        return task.name().equals(Threading.LINE);
+    private boolean isEventLoop(final Task task) {
+        return members == null ? task.name().equals(Threading.LINE) : members.isEventLoop(task);
+    }
+
+    private List<Integer> eventLoopIds() {
+        return eventLoops.stream().map(Cpu::id).toList();
     }
 
     private String describe(final List<Task> tasks) {
@@ -148,8 +201,8 @@ public final class Pinning {
                 tasks.stream().filter(task -> !isEventLoop(task)).toList();
         final Set<Integer> cpus =
                 others.stream().flatMap(task -> task.cpus().stream()).collect(Collectors.toSet());
-        return "affinities verified: eventLoopCore=" + plan.eventLoop().id() + " isolated="
-                + plan.eventLoop().isIsolated() + " otherCores=[" + CpuList.format(cpus) + "] otherThreads="
-                + others.size();
+        return "affinities verified: eventLoopCore=" + CpuList.join(eventLoopIds()) + " isolated="
+                + eventLoops.stream().allMatch(Cpu::isIsolated) + " otherCores=[" + CpuList.format(cpus)
+                + "] otherThreads=" + others.size();
     }
 }

@@ -12,6 +12,7 @@ import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.tuning.Profile;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,9 +80,11 @@ public final class DemoCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--takeover cannot be combined with --replicated or --unfenced; choose one");
         }
         // Fails before any process starts if the profile needs cores that this host lacks.
-        Pinning.of(Configuration.of(
+        final Configuration configuration = Configuration.of(
                 Settings.all(),
-                List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME)))));
+                List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME))));
+        final int gateways = replicated ? ReplicatedScenario.MEMBERS : 1;
+        Pinning.of(configuration.with(Map.of(Settings.GATEWAY_NODES, Integer.toString(gateways)), "the demo"));
         final DemoReport report = new DemoReport(terminal, output.json());
         try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-demo-")) {
             if (unfenced) {

@@ -38,7 +38,7 @@ import org.agrona.IoUtil;
  * <p>One thread.
  */
 final class ReplicatedScenario {
-    private static final int MEMBERS = 3;
+    static final int MEMBERS = 3;
     private static final int START_ATTEMPTS = 3;
     private static final int STREAM_LENGTH = 100;
 
@@ -101,10 +101,12 @@ final class ReplicatedScenario {
         SealKeyFile.create(DataDirectory.sealKey(deployment.directory()));
         report.step("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
         launchMembers();
+        // With this setting, a pinned sequencer and driver stay off the cores of all members.
+        final String count = Settings.GATEWAY_NODES.name() + "=" + MEMBERS;
         final ServerProcess sequencer =
-                deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
+                deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey, "--set", count);
         report.step("sequencer", "started, pid=" + sequencer.process().pid());
-        final ServerProcess driver = deployment.startServer("driver", "driver");
+        final ServerProcess driver = deployment.startServer("driver", "driver", "--set", count);
         final List<ServerProcess> ready = awaitMembers();
         report.step(
                 "gateway",

@@ -7,6 +7,7 @@ import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.MemberAddress;
@@ -106,11 +107,16 @@ public final class GatewayMembers {
      *
      * @param keys the seal keys
      * @param floor the token floor, if member 0 has to create the journal
+     * @param pinning places the members' threads
      * @return the gateway channel for clients
      * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
      *     leader
      */
-    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Components components) {
+    public String launch(
+            final Optional<SealKeyFile> keys,
+            final Floor floor,
+            final Optional<Pinning> pinning,
+            final Components components) {
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         source.read();
@@ -129,7 +135,7 @@ public final class GatewayMembers {
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);
             final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
-            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, components));
+            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, pinning, components));
             members.add(member);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }
@@ -151,14 +157,15 @@ public final class GatewayMembers {
             final Path aeronDirectory,
             final GatewayConfig gateway,
             final Floor floor,
+            final Optional<Pinning> pinning,
             final Components components) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
-            final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
+            final MemberConfig config = settings.apply(MemberConfig.of(id, addresses, own, aeronDirectory)
                     .withGateway(gateway)
-                    .withFloor(floor);
+                    .withFloor(floor));
             return GatewayMember.launch(
-                    settings.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
+                    pinning.map(layout -> layout.place(config)).orElse(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

@@ -25,11 +25,7 @@ final class MemberSettings {
 
     /** Throws a {@link ConfigurationException} if the settings do not suit this host or the number of members here. */
     MemberSettings(final Configuration configuration, final int membersHere) {
-        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.SHARED) {
-            throw new ConfigurationException("threads.mode=" + configuration.text(Settings.THREADS_MODE) + " ("
-                    + configuration.origin(Settings.THREADS_MODE) + ") applies only to a single gateway;"
-                    + " use --profile laptop, and place a member's threads with gateway.cores and gateway.idle");
-        }
+        requireSuitableMode(configuration);
         final IdlePolicy idle = configuration.get(Settings.GATEWAY_IDLE);
         final Map<String, String> spinning = new LinkedHashMap<>();
         if (idle == IdlePolicy.SPIN) {
@@ -53,5 +49,23 @@ final class MemberSettings {
 
     MemberConfig apply(final MemberConfig config) {
         return config.withNode(config.node().storage(), threading, maintenance).withTimings(timings);
+    }
+
+    private static void requireSuitableMode(final Configuration configuration) {
+        final ThreadsMode mode = configuration.get(Settings.THREADS_MODE);
+        final String described = "threads.mode=" + configuration.text(Settings.THREADS_MODE) + " ("
+                + configuration.origin(Settings.THREADS_MODE) + ")";
+        if (mode == ThreadsMode.DEDICATED) {
+            throw new ConfigurationException(described + " applies only to a single gateway; use --profile pinned,"
+                    + " or use --profile laptop and place a member's threads with gateway.cores and gateway.idle");
+        }
+        final boolean isPlacedByHand = !configuration.get(Settings.GATEWAY_CORES).isEmpty()
+                || configuration.get(Settings.GATEWAY_IDLE) == IdlePolicy.SPIN;
+        if (mode == ThreadsMode.PINNED && isPlacedByHand) {
+            throw new ConfigurationException(described + " gives only a member's event loop a core, but gateway.cores="
+                    + configuration.text(Settings.GATEWAY_CORES) + " gateway.idle="
+                    + configuration.text(Settings.GATEWAY_IDLE)
+                    + "; choose that core with threads.cores, or use --profile laptop to place each thread");
+        }
     }
 }

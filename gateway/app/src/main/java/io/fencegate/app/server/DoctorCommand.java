@@ -8,6 +8,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.EventLoops;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.tuning.Doctor;
 import io.fencegate.tuning.Finding;
@@ -55,8 +56,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration settings) {
-        final List<Finding> findings =
-                Doctor.run(effectiveProfile(settings), Gateways.journalOf(settings, options.directory(terminal)));
+        final List<Finding> findings = Doctor.run(
+                effectiveProfile(settings),
+                EventLoops.ofHost(settings).count(),
+                Gateways.journalOf(settings, options.directory(terminal)));
         boolean failed = false;
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;

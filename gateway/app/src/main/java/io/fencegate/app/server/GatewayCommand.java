@@ -67,8 +67,11 @@ public final class GatewayCommand extends ServerCommand {
             final Configuration configuration, final Path directory, final Components components) {
         PartitionDirectories.requireOneGateway(directory);
         if (node != null) {
-            final String channel = GatewayMembers.one(configuration, directory, terminal(), node)
-                    .launch(SealKeyFile.configured(configuration), floor.floor(configuration), components);
+            final GatewayMembers member = GatewayMembers.one(configuration, directory, terminal(), node);
+            final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
+            final String channel = member.launch(
+                    SealKeyFile.configured(configuration), floor.floor(configuration), pinning, components);
+            pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
             return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         }
         if (Settings.isReplicated(configuration)) {

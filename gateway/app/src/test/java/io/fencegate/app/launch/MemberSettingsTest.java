@@ -1,10 +1,14 @@
 package io.fencegate.app.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
+import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.replica.MemberConfig;
@@ -34,6 +38,20 @@ class MemberSettingsTest {
         assertEquals(5000, node.timings().heartbeatTimeoutMs());
         assertEquals(1250, node.timings().electionTimeoutMs());
         assertEquals(8 << 20, node.maintenance().logBudget());
+    }
+
+    @Test
+    void aPinnedMembersOtherThreadsSleepAndAreNotPlacedOneByOne() {
+        assertEquals(IdlePolicy.WAKE, nodeWith(Map.of("threads.mode", "pinned")).threading().idlePolicy());
+
+        assertRefused("gateway.cores=0", Map.of("threads.mode", "pinned", "gateway.cores", "0"));
+        assertRefused("with threads.cores", Map.of("threads.mode", "pinned", "gateway.idle", "spin"));
+        assertRefused("only to a single gateway", Map.of("threads.mode", "dedicated"));
+    }
+
+    private static void assertRefused(final String cause, final Map<String, String> settings) {
+        final String message = assertThrows(ConfigurationException.class, () -> nodeWith(settings)).getMessage();
+        assertTrue(message.contains(cause), message);
     }
 
     private static NodeConfig nodeWith(final Map<String, String> settings) {
