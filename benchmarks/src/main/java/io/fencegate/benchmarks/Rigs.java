@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.latency.MemberAllocationRig;
 import io.fencegate.benchmarks.latency.OfferedLoadRig;
 import io.fencegate.benchmarks.latency.RoundTripRig;
 import io.fencegate.benchmarks.latency.SessionsRig;
+import io.fencegate.benchmarks.latency.TailRig;
 import io.fencegate.benchmarks.logs.LogRig;
 import io.fencegate.benchmarks.peers.PeersRig;
 import io.fencegate.benchmarks.recovery.RecoveryRig;
@@ -46,6 +47,7 @@ final class Rigs {
             new StepsRig(),
             new MatrixRig(),
             new OfferedLoadRig(HOME),
+            new TailRig(HOME),
             PeersRig.of(HOME));
 
     private Rigs() {}

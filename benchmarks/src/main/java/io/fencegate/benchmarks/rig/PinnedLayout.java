@@ -61,6 +61,17 @@ public final class PinnedLayout implements AutoCloseable {
         return confined;
     }
 
+    /** Gives the calling thread the event loop's core, and moves this process's other threads off it. */
+    public static void takeEventLoopCore() {
+        final CorePlan cores = CorePlan.of(new LinuxHost()::text, Optional.empty());
+        final ProcessThreads threads = new ProcessThreads();
+        threads.list().forEach(task -> threads.tryMove(task.id(), cores.others()));
+        final int core = cores.eventLoop().id();
+        if (!threads.tryMove(0, Set.of(core))) {
+            throw new IllegalStateException("cannot set the thread's affinity: core=" + core);
+        }
+    }
+
     /** Restores the affinity. */
     @Override
     public void close() {

@@ -1,23 +1,15 @@
 package io.fencegate.benchmarks.latency.subject;
 
-import static org.agrona.BitUtil.CACHE_LINE_LENGTH;
-
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
-import io.aeron.logbuffer.FragmentHandler;
-import io.aeron.logbuffer.Header;
 import io.fencegate.benchmarks.latency.loop.Subject;
+import io.fencegate.benchmarks.peers.server.EchoServer;
 import io.fencegate.benchmarks.rig.GatedIdleStrategy;
 import io.fencegate.benchmarks.rig.WrongAnswerException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * What a write costs with nothing of ours in it: a message over Aeron (IPC or UDP, as the driver is for) to another
@@ -34,24 +26,12 @@ public final class EchoFloor implements Subject {
     /** The name of the echoing thread. */
     public static final String THREAD_NAME = "floor-echo";
 
-    private static final int PING_STREAM = 9001;
-    private static final int PONG_STREAM = 9002;
-    private static final int FRAGMENTS_MAX = 10;
-    private static final long CONNECT_DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long CONNECT_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
-
-    private final UnsafeBuffer ping;
     private final GatedIdleStrategy gate;
     private final LatencyDriver driver;
     private final Aeron aeron;
-    private final FragmentHandler onPong = this::onPong;
     private volatile Throwable failure;
-    private ExclusivePublication pings;
-    private Subscription pongs;
+    private EchoSubject client;
     private AgentRunner echo;
-    private Answers answers;
-    private long sent;
-    private long answered;
 
     /**
      * Starts the echoing thread.
@@ -59,7 +39,6 @@ public final class EchoFloor implements Subject {
      * @param config of the subjects
      */
     public EchoFloor(final SubjectConfig config) {
-        ping = new UnsafeBuffer(BufferUtil.allocateDirectAligned(config.messageLength(), CACHE_LINE_LENGTH));
         gate = new GatedIdleStrategy(config.idling().strategy());
         driver = config.driver();
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()));
@@ -67,31 +46,20 @@ public final class EchoFloor implements Subject {
             final List<String> channels = driver.transport().channels();
             final String pingChannel = channels.get(0);
             final String pongChannel = channels.get(1);
-            final Subscription requests = aeron.addSubscription(pingChannel, PING_STREAM);
-            pongs = aeron.addSubscription(pongChannel, PONG_STREAM);
-            pings = aeron.addExclusivePublication(pingChannel, PING_STREAM);
-            final ExclusivePublication echoes = aeron.addExclusivePublication(pongChannel, PONG_STREAM);
+            final Subscription requests = aeron.addSubscription(pingChannel, EchoServer.PING_STREAM);
+            final ExclusivePublication echoes = aeron.addExclusivePublication(pongChannel, EchoServer.PONG_STREAM);
             echo = new AgentRunner(
                     gate,
                     error -> failure = error,
                     null,
                     new EchoAgent(requests, echoes, config.directory().resolve("floor")));
             AgentRunner.startOnThread(echo);
-            awaitConnected(requests, echoes);
+            client = new EchoSubject(aeron, pingChannel, pongChannel, config.messageLength());
+            EchoSubject.awaitConnected(() -> requests.isConnected() && echoes.isConnected(), pongChannel);
             gate.open(false);
         } catch (final RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    private void awaitConnected(final Subscription requests, final ExclusivePublication echoes) {
-        final long deadlineNs = System.nanoTime() + CONNECT_DEADLINE_NS;
-        while (!pings.isConnected() || !pongs.isConnected() || !requests.isConnected() || !echoes.isConnected()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("the baseline did not connect: transport=" + driver.transport());
-            }
-            LockSupport.parkNanos(CONNECT_PARK_NS);
         }
     }
 
@@ -102,13 +70,7 @@ public final class EchoFloor implements Subject {
 
     @Override
     public boolean offer(final int writer) {
-        ping.putLong(0, sent + 1);
-        ping.putLong(ping.capacity() - Long.BYTES, sent + 1);
-        if (pings.offer(ping, 0, ping.capacity()) < 0) {
-            return false;
-        }
-        sent++;
-        return true;
+        return client.offer(writer);
     }
 
     @Override
@@ -116,20 +78,7 @@ public final class EchoFloor implements Subject {
         if (failure != null) {
             throw new WrongAnswerException("baseline died: cause=" + failure);
         }
-        answers = told;
-        return driver.doWork() + pongs.poll(onPong, FRAGMENTS_MAX);
-    }
-
-    private void onPong(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        final long first = buffer.getLong(offset);
-        final long last = buffer.getLong(offset + length - Long.BYTES);
-        final long expected = answered + 1;
-        if (length != ping.capacity() || first != expected || last != expected || expected > sent) {
-            throw new WrongAnswerException("baseline number=" + expected + " sent=" + sent + " first=" + first
-                    + " last=" + last + " length=" + length);
-        }
-        answered = expected;
-        answers.onAnswer(0);
+        return driver.doWork() + client.poll(told);
     }
 
     @Override

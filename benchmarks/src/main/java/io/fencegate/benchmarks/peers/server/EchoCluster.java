@@ -39,11 +39,7 @@ public final class EchoCluster implements PeerCluster {
                 directory.resolve("data").toString(),
                 ServerGroup.join(ports),
                 buffers.toAbsolutePath().toString());
-        Profile.named(FencegateCluster.PROFILE).values().forEach((name, value) -> {
-            if (name.startsWith("aeron.")) {
-                command.add(1, "-D" + name + "=" + value);
-            }
-        });
+        command.addAll(1, Programs.aeronFlags(Profile.named(FencegateCluster.PROFILE)));
         command.addAll(1, ChildProcess.flags());
         return command;
     }

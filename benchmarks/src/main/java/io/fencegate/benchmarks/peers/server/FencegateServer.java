@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** {@code fencegate up --nodes 1} with a shipped profile, in its own process. One thread. */
 public final class FencegateServer implements AutoCloseable {
@@ -111,6 +112,11 @@ public final class FencegateServer implements AutoCloseable {
         if (spins) {
             process.signal(isRunning ? "CONT" : "STOP");
         }
+    }
+
+    /** Runs a task of a few seconds at most while the server is suspended, and returns its result. */
+    public <T> T whileSuspended(final Callable<T> task) throws Exception {
+        return process.whileSuspended(task);
     }
 
     @Override

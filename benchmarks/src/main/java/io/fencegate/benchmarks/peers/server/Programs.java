@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.peers.server;
 
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.tuning.Profile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -111,5 +112,13 @@ public record Programs(List<Path> directories) {
                         .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-Dchronicle."))
                         .toList());
         return command;
+    }
+
+    /** Returns a profile's Aeron settings as JVM flags. */
+    static List<String> aeronFlags(final Profile profile) {
+        return profile.settings().stream()
+                .filter(setting -> setting.key().startsWith("aeron."))
+                .map(setting -> "-D" + setting.key() + "=" + setting.value())
+                .toList();
     }
 }

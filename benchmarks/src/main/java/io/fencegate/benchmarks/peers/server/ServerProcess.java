@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -98,6 +99,16 @@ public final class ServerProcess implements AutoCloseable {
     /** The process. @return for its CPU time */
     public ProcessHandle handle() {
         return process.toHandle();
+    }
+
+    /** Runs a task while the server is suspended, and returns its result. */
+    public <T> T whileSuspended(final Callable<T> task) throws Exception {
+        signal("STOP");
+        try {
+            return task.call();
+        } finally {
+            signal("CONT");
+        }
     }
 
     /** Sends a signal, by its name without SIG. */

@@ -1,0 +1,92 @@
+package io.fencegate.benchmarks.peers.server;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.ExclusivePublication;
+import io.aeron.RethrowingErrorHandler;
+import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.benchmarks.peers.load.ServerLife;
+import io.fencegate.benchmarks.rig.PinnedLayout;
+import io.fencegate.tuning.Profile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * A process that echoes messages over Aeron IPC and stores nothing. It has the {@code pinned} profile's JVM flags, term
+ * buffers and placement: one thread spins on the event loop's core, and the media driver runs elsewhere.
+ */
+public final class EchoServer {
+    /** The stream of the messages. */
+    public static final int PING_STREAM = 9001;
+
+    /** The stream of their echoes. */
+    public static final int PONG_STREAM = 9002;
+
+    private static final int FRAGMENTS_MAX = 10;
+
+    /** The longest sleep of a pinned server's conductor. */
+    private static final long DRIVER_SLEEP_MS = 4;
+
+    /** Longer than Aeron's default, because each wake-up may take the sender's core. */
+    private static final long CLIENT_SLEEP_MS = 100;
+
+    private EchoServer() {}
+
+    /**
+     * Starts the process, and waits until it echoes.
+     *
+     * @param directory for its log
+     * @param aeronDirectory for its media driver; the caller deletes it
+     * @return the running server
+     * @throws IOException if it does not start
+     */
+    public static ServerProcess start(final Path directory, final String aeronDirectory) throws IOException {
+        final Profile pinned = Profile.named("pinned");
+        final List<String> command = Programs.ownJava(EchoServer.class, aeronDirectory);
+        command.addAll(1, pinned.jvmArguments());
+        command.addAll(1, Programs.aeronFlags(pinned));
+        return ServerProcess.start(command, directory, 0, "TERM", ServerProcess::hasPrintedReady);
+    }
+
+    /** Connects to the server's media driver. A poll throws what its handler throws. */
+    public static Aeron connect(final String aeronDirectory) {
+        return Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .idleStrategy(new SleepingMillisIdleStrategy(CLIENT_SLEEP_MS)));
+    }
+
+    /**
+     * Echoes until the input ends.
+     *
+     * @param args the media driver's directory
+     */
+    public static void main(final String[] args) {
+        ServerLife.endWithInput();
+        final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+                .aeronDirectoryName(args[0])
+                .threadingMode(ThreadingMode.SHARED)
+                .asyncExecutorEnabled(false)
+                .sharedIdleStrategy(new SleepingMillisIdleStrategy(DRIVER_SLEEP_MS)));
+        final Aeron aeron = connect(driver.aeronDirectoryName());
+        final Subscription pings = aeron.addSubscription(CommonContext.IPC_CHANNEL, PING_STREAM);
+        final ExclusivePublication pongs = aeron.addExclusivePublication(CommonContext.IPC_CHANNEL, PONG_STREAM);
+        final FragmentHandler echo = (buffer, offset, length, header) -> {
+            while (pongs.offer(buffer, offset, length) < 0) {
+                Thread.onSpinWait();
+            }
+        };
+        PinnedLayout.takeEventLoopCore();
+        System.out.println("READY role=echo");
+        while (!pings.isClosed()) {
+            if (pings.poll(echo, FRAGMENTS_MAX) == 0) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+}
