@@ -22,11 +22,14 @@ public record Block(long elapsedNs, Histogram histogram) {
         return new Histogram(NANOS_MAX, DIGITS);
     }
 
-    /** Returns the sum of blocks that ran at the same time. */
+    /**
+     * Returns the sum of blocks that ran at the same time. It lasts for their mean time, because each ends with its own
+     * last exchange, and the longest would understate the rate of a slow system.
+     */
     public static Block together(final List<Block> blocks) {
         final Histogram all = emptyHistogram();
         blocks.forEach(block -> all.add(block.histogram));
-        return new Block(blocks.stream().mapToLong(Block::elapsedNs).max().orElseThrow(), all);
+        return new Block(blocks.stream().mapToLong(Block::elapsedNs).sum() / blocks.size(), all);
     }
 
     /** How many exchanges there were. @return a count */

@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,19 @@ class JobLoadsTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void processesThatEndAtDifferentTimesKeepTheirRates() {
+        final List<Block> blocks = List.of(millisecondExchanges(200), millisecondExchanges(240));
+
+        assertEquals(2_000, Block.together(blocks).rate(), 0.01);
+    }
+
+    private static Block millisecondExchanges(final int count) {
+        final Histogram histogram = Block.emptyHistogram();
+        histogram.recordValueWithCount(1_000_000, count);
+        return new Block(count * 1_000_000L, histogram);
+    }
 
     @Test
     void aCycleLocksWritesAndUnlocks() throws Exception {
