@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 
 /** Starts the servers and client processes of one job, and ends them in reverse order. One thread. */
 final class JobProcesses implements AutoCloseable {
@@ -113,9 +112,6 @@ final class JobProcesses implements AutoCloseable {
 
     @Override
     public void close() {
-        if (server != null) {
-            CloseHelper.quietClose(() -> server.setRunning(true));
-        }
         components.close();
     }
 }

@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import io.fencegate.benchmarks.rig.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,11 +16,11 @@ import java.util.concurrent.TimeUnit;
  *
  * @param run of the rig
  * @param size how much is measured
- * @param load what the clients do
+ * @param job what the clients do
  * @param server Fencegate's
  * @param subjects Fencegate's and the peers'
  */
-record JobRun(Run run, JobsSize size, JobLoad load, FencegateServer server, List<Subject> subjects) {
+record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subject> subjects) {
     /** The block of a warm subject while others warm up. It keeps a stopped server's sessions from timing out. */
     private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -39,7 +40,7 @@ record JobRun(Run run, JobsSize size, JobLoad load, FencegateServer server, List
         for (final Subject subject : subjects) {
             versions.add(subject.load().call("version"));
             for (final LoadProcess process : subject.loads()) {
-                process.call(load.setUp(size.blocks().length()));
+                process.call(job.load().setUp(size.blocks().length()));
             }
         }
         final List<WarmUp> warmUps = warmUp();
@@ -50,7 +51,7 @@ record JobRun(Run run, JobsSize size, JobLoad load, FencegateServer server, List
                         .toList());
         final List<Result> results = new ArrayList<>();
         for (int i = 0; i < subjects.size(); i++) {
-            subjects.get(i).load().call(load.proof());
+            subjects.get(i).load().call(job.load().proof());
             results.add(new Result(subjects.get(i).name(), versions.get(i), warmUps.get(i), samples.get(i)));
         }
         return results;
@@ -77,14 +78,11 @@ record JobRun(Run run, JobsSize size, JobLoad load, FencegateServer server, List
     }
 
     private Sample block(final Subject subject, final long durationNs) throws Exception {
-        if (subject.servers().contains(server.handle())) {
-            return subject.measure(load.command(), durationNs, load.argument());
-        }
-        server.setRunning(false);
-        try {
-            return subject.measure(load.command(), durationNs, load.argument());
-        } finally {
-            server.setRunning(true);
-        }
+        final JobLoad load = job.load();
+        final Callable<Sample> block = () -> subject.measure(load.command(), durationNs, load.argument());
+        // A suspension wakes every thread, which could undo the placement that the worst start is meant to show.
+        final boolean keepsRunning = job.variant() == Job.Variant.WORST_START && !server.spins();
+        final boolean isOurs = subject.servers().contains(server.handle());
+        return isOurs || keepsRunning ? block.call() : server.whileSuspended(block);
     }
 }

@@ -194,7 +194,7 @@ public final class JobsRig {
             for (final PeerSystem peer : peers) {
                 subjects.add(processes.startPeer(peer, libraries.classPathOf(peer.name()), job));
             }
-            return new JobRun(run, size, job.load(), server, subjects).measure();
+            return new JobRun(run, size, job, server, subjects).measure();
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 
 /** {@code fencegate up --nodes 1} with a shipped profile, in its own process. One thread. */
 public final class FencegateServer implements AutoCloseable {
-    /** A spinning server is stopped while others are measured. */
+    /** The server may be suspended while others are measured. */
     private static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
 
     private final List<String> udp = FreeEndpoints.find(2);
