@@ -1,7 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.peers.server.FencegateServer;
-import io.fencegate.benchmarks.peers.subject.CompilerTime;
 import io.fencegate.benchmarks.peers.subject.LoadProcess;
 import io.fencegate.benchmarks.peers.subject.Subject;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
@@ -9,7 +8,6 @@ import io.fencegate.benchmarks.rig.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Warms up the running subjects of one job, and measures them in turns. One thread.
@@ -21,9 +19,6 @@ import java.util.concurrent.TimeUnit;
  * @param subjects Fencegate's and the peers'
  */
 record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subject> subjects) {
-    /** The block of a warm subject while others warm up. It keeps a stopped server's sessions from timing out. */
-    private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
     /**
      * What one start of a subject yielded.
      *
@@ -43,7 +38,7 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subj
                 process.call(job.load().setUp(size.blocks().length()));
             }
         }
-        final List<WarmUp> warmUps = warmUp();
+        final List<WarmUp> warmUps = WarmUp.inTurns(subjects, size.warmUpMax(), run::isStopped, this::block);
         final List<List<Sample>> samples = new Rounds(
                         0, size.blocks().rounds(), size.blocks().blockNs(), run::isStopped)
                 .run(subjects.stream()
@@ -55,26 +50,6 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subj
             results.add(new Result(subjects.get(i).name(), versions.get(i), warmUps.get(i), samples.get(i)));
         }
         return results;
-    }
-
-    private List<WarmUp> warmUp() throws Exception {
-        final List<WarmUp> warmUps =
-                subjects.stream().map(subject -> new WarmUp(size.warmUpMax())).toList();
-        final List<CompilerTime> compilers =
-                subjects.stream().map(CompilerTime::new).toList();
-        while (!run.isStopped() && warmUps.stream().anyMatch(warmUp -> warmUp.nextBlockNs() > 0)) {
-            for (int i = 0; i < subjects.size(); i++) {
-                final long durationNs = warmUps.get(i).nextBlockNs();
-                if (durationNs == 0) {
-                    block(subjects.get(i), KEEP_ALIVE_NS);
-                } else {
-                    // The compilers also work between a subject's blocks, and that counts too.
-                    final Sample sample = block(subjects.get(i), durationNs);
-                    warmUps.get(i).onBlock(sample.block(), compilers.get(i).advanceNs());
-                }
-            }
-        }
-        return warmUps;
     }
 
     private Sample block(final Subject subject, final long durationNs) throws Exception {

@@ -4,6 +4,7 @@ import io.fencegate.benchmarks.peers.subject.Subject;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import io.fencegate.benchmarks.rig.Run;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,8 +18,8 @@ import java.util.List;
  * @param ours the gateway's members and clients
  */
 record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject peer, Subject ours) {
-    /** Four new JVMs on each side need longer to compile their code than a change of workload does. */
-    private static final int FIRST_WARMUP_FACTOR = 4;
+    /** Four new JVMs on each side may need this many times as long to compile their code as a later warm-up lasts. */
+    private static final int FIRST_WARMUP_FACTOR = 20;
 
     /** Returns one line for each workload. Pipelines come first, because they warm up faster. */
     List<PeerLine> measure(final List<Integer> windows) throws Exception {
@@ -55,8 +56,8 @@ record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject p
 
     private void add(final Workload workload, final List<PeerLine> lines) throws Exception {
         run.tell(system.title() + ", " + workload);
-        final int warmups = size.warmups() * (lines.isEmpty() ? FIRST_WARMUP_FACTOR : 1);
-        final List<List<Sample>> samples = new Rounds(warmups, size.rounds(), size.blockNs(), run::isStopped)
+        final String unlike = lines.isEmpty() ? system.unlike() + "; " + warmUp(workload) : system.unlike();
+        final List<List<Sample>> samples = new Rounds(size.warmups(), size.rounds(), size.blockNs(), run::isStopped)
                 .run(List.of(turn(peer, workload), turn(ours, workload)));
         final PeerLine.Series ofPeer = new PeerLine.Series(peer.name(), samples.get(0));
         final PeerLine.Series ofOurs = new PeerLine.Series(ours.name(), samples.get(1));
@@ -65,11 +66,19 @@ record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject p
         lines.add(new PeerLine(
                 peer.load().call("version"),
                 system.operation(),
-                system.unlike(),
+                unlike,
                 workload,
                 ofPeer,
                 List.of(ofOurs),
                 size.rounds()));
+    }
+
+    /** Loads both clusters until their JIT compilers have settled, and describes how long that took. */
+    private String warmUp(final Workload workload) throws Exception {
+        final Duration max = Duration.ofNanos(FIRST_WARMUP_FACTOR * size.blockNs() * size.warmups());
+        final WarmUp.Load load = (subject, blockNs) -> turn(subject, workload).block(blockNs);
+        final List<WarmUp> warmUps = WarmUp.inTurns(List.of(peer, ours), max, run::isStopped, load);
+        return "its warm-up took " + warmUps.get(0) + ", Fencegate's " + warmUps.get(1);
     }
 
     private static Rounds.Turn turn(final Subject subject, final Workload workload) {

@@ -1,9 +1,14 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.subject.CompilerTime;
+import io.fencegate.benchmarks.peers.subject.Subject;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a subject is warm: it has done enough operations for the optimising compiler to have seen them, and the
@@ -17,13 +22,45 @@ final class WarmUp {
     private static final int QUIET_BLOCKS_MIN = 2;
     private static final double COMPILER_SHARE_MAX = 0.05;
 
+    /** The block of a warm subject while others warm up. It keeps a suspended server's sessions from timing out. */
+    private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final long maxNs;
     private long operations;
     private long elapsedNs;
     private int quietBlocks;
 
+    /** Loads a subject for one block. */
+    @FunctionalInterface
+    interface Load {
+        Sample block(Subject subject, long durationNs) throws Exception;
+    }
+
     WarmUp(final Duration max) {
         maxNs = max.toNanos();
+    }
+
+    /** Loads the subjects in turns, until each is warm or has had {@code max}. Returns their warm-ups. */
+    static List<WarmUp> inTurns(
+            final List<Subject> subjects, final Duration max, final BooleanSupplier stopped, final Load load)
+            throws Exception {
+        final List<WarmUp> warmUps =
+                subjects.stream().map(subject -> new WarmUp(max)).toList();
+        final List<CompilerTime> compilers =
+                subjects.stream().map(CompilerTime::new).toList();
+        while (!stopped.getAsBoolean() && warmUps.stream().anyMatch(warmUp -> warmUp.nextBlockNs() > 0)) {
+            for (int i = 0; i < subjects.size(); i++) {
+                final long durationNs = warmUps.get(i).nextBlockNs();
+                if (durationNs == 0) {
+                    load.block(subjects.get(i), KEEP_ALIVE_NS);
+                } else {
+                    // The compilers also work between a subject's blocks, and that counts too.
+                    final Sample sample = load.block(subjects.get(i), durationNs);
+                    warmUps.get(i).onBlock(sample.block(), compilers.get(i).advanceNs());
+                }
+            }
+        }
+        return warmUps;
     }
 
     /** Returns the length of the next block, or 0 if the subject is warm or the time is up. */
