@@ -1,7 +1,6 @@
 package io.fencegate.core.fence;
 
 import io.fencegate.core.grant.Token;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /**
@@ -27,13 +26,19 @@ public final class TokenCeiling {
      */
     static final long TERM_LIMIT = (Token.TERM_MAX + 1) / 2;
 
-    private final AtomicLong tokenRaised = new AtomicLong();
     private final int headroom;
     private final long idleNs;
     private final LongConsumer witness;
-    private volatile long ceiling;
-    private volatile long offsetAwaited;
     private volatile boolean isEnded;
+
+    // Written by the event loop.
+    private volatile long offsetAwaited;
+    private volatile long tokenRaised;
+    private volatile long requests;
+
+    // Written by the sync agent.
+    private volatile long ceiling;
+    private volatile long requestsTaken;
     private long offsetSeen;
     private long activeNs;
 
@@ -57,8 +62,9 @@ public final class TokenCeiling {
 
     /** Asks for a new ceiling if a fence has used up half of the headroom. Event loop only. */
     public void onRaised(final long token) {
-        if (needsRenewal(token) && token > tokenRaised.get()) {
-            tokenRaised.set(token);
+        if (needsRenewal(token) && (token > tokenRaised || !isRenewalWanted())) {
+            tokenRaised = token;
+            requests++;
         }
     }
 
@@ -93,7 +99,7 @@ public final class TokenCeiling {
 
     /** Returns whether a fence has asked for a new ceiling. Any thread. */
     public boolean isRenewalWanted() {
-        return tokenRaised.get() != 0;
+        return requests != requestsTaken;
     }
 
     /**
@@ -108,7 +114,9 @@ public final class TokenCeiling {
             offsetSeen = appendedOffset;
             activeNs = nowNs;
         }
-        final long token = isRenewalWanted() ? tokenRaised.getAndSet(0) : 0;
+        final long requested = requests;
+        final long token = requested == requestsTaken ? 0 : tokenRaised;
+        requestsTaken = requested;
         if (token != 0 && needsRenewal(token)) {
             activeNs = nowNs;
             return token + headroom;

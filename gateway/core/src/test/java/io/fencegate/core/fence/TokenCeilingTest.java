@@ -67,6 +67,16 @@ class TokenCeilingTest {
     }
 
     @Test
+    void theHighestWaitingRequestAppliesEvenBelowARetiredCeiling() {
+        store(FIRST + 100);
+        ceiling.onStored(ceiling.beginChange(64, IDLE_NS));
+
+        ceiling.onRaised(FIRST + 1);
+        ceiling.onRaised(FIRST);
+        assertEquals(FIRST + 1 + HEADROOM, ceiling.beginChange(192, IDLE_NS));
+    }
+
+    @Test
     void anEndedCeilingIsRetiredAtOnceAndForGood() {
         store(FIRST);
         ceiling.onRaised(FIRST + 100);
