@@ -48,6 +48,18 @@ class CoreCommandsTest {
     }
 
     @Test
+    void jitterAndADedicatedPlanNeedNoCoreForEachMember() {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
+        final String members = "--set=gateway.nodes=5";
+        final String partitions = "--set=gateway.partitions=16";
+
+        final InProcess jitter = InProcess.run("jitter", "--duration=100ms", members, partitions);
+        assertEquals(0, jitter.exitCode(), jitter.err());
+        final InProcess plan = InProcess.run("plan", "--set=threads.mode=dedicated", members, partitions);
+        assertEquals(0, plan.exitCode(), plan.err());
+    }
+
+    @Test
     void moreMembersThanCoresAreRefusedBeforeAnythingIsCreated() {
         assumeTrue(Topology.read(new LinuxHost()::text).usable().size() <= 80, "needs 80 cores at most");
         final Path data = directory.resolve("data");

@@ -15,7 +15,7 @@ import java.util.List;
  * @param own how many of them this process runs, or stays clear of
  */
 public record EventLoops(int count, int first, int own) {
-    private static final EventLoops ONE = all(1);
+    static final EventLoops ONE = all(1);
 
     /** Returns those of a process that runs a single gateway, or all members of a replicated one. */
     static EventLoops ofProcess(final Configuration configuration) {

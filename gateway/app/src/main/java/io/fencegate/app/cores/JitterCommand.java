@@ -78,8 +78,7 @@ public final class JitterCommand implements Callable<Integer> {
     private int execute(final Configuration configuration) {
         final long durationNs =
                 Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
-        final int cpu =
-                core != null ? core : Pinning.plan(configuration).eventLoop().id();
+        final int cpu = core != null ? core : Pinning.firstCore(configuration);
         final CpuJitter jitter = measure(cpu, durationNs);
         terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
         return ExitCode.DONE.code();

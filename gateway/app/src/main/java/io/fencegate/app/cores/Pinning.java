@@ -80,7 +80,17 @@ public final class Pinning {
 
     /** Plans the layout for this host. The event loops get {@code threads.cores}, if that is set. */
     static CorePlan plan(final Configuration configuration) {
-        return plan(configuration, EventLoops.ofHost(configuration).count());
+        // With dedicated, threads.cores lists the threads of one gateway.
+        final boolean isDedicated = configuration.get(Settings.THREADS_MODE) == ThreadsMode.DEDICATED;
+        final EventLoops loops = isDedicated ? EventLoops.ONE : EventLoops.ofHost(configuration);
+        return plan(configuration, loops.count());
+    }
+
+    /** Returns the core of the first event loop, even if this host has too few for the others. */
+    static int firstCore(final Configuration configuration) {
+        final boolean isChosen = !configuration.get(Settings.THREADS_CORES).isEmpty();
+        final CorePlan plan = isChosen ? plan(configuration) : plan(configuration, 1);
+        return plan.eventLoop().id();
     }
 
     private static CorePlan plan(final Configuration configuration, final int count) {
