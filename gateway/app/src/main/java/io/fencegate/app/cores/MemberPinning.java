@@ -48,9 +48,11 @@ final class MemberPinning {
                 thread -> this::newOtherThread,
                 node.threading().idleDecorator());
         return config.withNode(node.storage(), threading, node.maintenance()).withEventLoop(current -> {
-            if (threads.tryMove(0, Set.of(core))) {
-                pinnedCores.add(core);
+            if (!threads.tryMove(0, Set.of(core))) {
+                // After a restart nothing checks this, and spinning would starve the member's other threads.
+                return current;
             }
+            pinnedCores.add(core);
             return idle == ThreadsIdle.WAKE ? current : idle.newStrategy();
         });
     }

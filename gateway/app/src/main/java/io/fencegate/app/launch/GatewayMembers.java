@@ -135,7 +135,8 @@ public final class GatewayMembers {
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);
             final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
-            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, pinning, components));
+            final GatewayMember member =
+                    components.add(launch(id, aeronDirectory, gateway, floor, pinning, components));
             members.add(member);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }
@@ -165,7 +166,9 @@ public final class GatewayMembers {
                     .withGateway(gateway)
                     .withFloor(floor));
             return GatewayMember.launch(
-                    pinning.map(layout -> layout.place(config)).orElse(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
+                    pinning.map(layout -> layout.place(config)).orElse(config),
+                    new Listener(components),
+                    () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
