@@ -331,6 +331,7 @@ public final class Journal implements AutoCloseable {
      */
     public CeilingFile createCeiling(final Path sharedMemory) throws IOException {
         ceiling = CeilingFile.create(directory, journalId, sharedMemory);
+        origin.onCeilingCreated();
         return ceiling;
     }
 
@@ -476,8 +477,8 @@ public final class Journal implements AutoCloseable {
     @Override
     public void close() {
         // Closing the segments reserves space for the next start, which may be all that is free. Steps that need space
-        // therefore come first.
-        CloseHelper.closeAll(this::sync, this::renewOrigin, this::removeCeiling, ceiling, segments, fenceLog, lock);
+        // therefore come first. The origin file says whether there is a ceiling, so it follows the removal.
+        CloseHelper.closeAll(this::sync, this::removeCeiling, ceiling, this::renewOrigin, segments, fenceLog, lock);
     }
 
     private void removeCeiling() {

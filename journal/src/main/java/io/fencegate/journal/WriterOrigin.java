@@ -28,13 +28,16 @@ import org.slf4j.LoggerFactory;
  * <p>After a restore the file also stores a new gateway identity, because clients may have seen records that the backup
  * lacks.
  *
+ * <p>While the journal has a token ceiling, the file has one more line. A release without ceilings cannot parse it,
+ * takes the journal for a copy, and demands a token floor. Otherwise it would start without fences that were lost.
+ *
  * <p>Requires the writer lock. Used by the thread that opens and closes the journal, and by the segment agent in
  * between.
  */
 final class WriterOrigin {
     private static final Logger LOGGER = LoggerFactory.getLogger(WriterOrigin.class);
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final Pattern TEXT = Pattern.compile("inode ([^\n]+)\n(?:identity ([0-9a-f]{16})\n)?");
+    private static final Pattern TEXT = Pattern.compile("inode ([^\n]+)\n(?:identity ([0-9a-f]{16})\n)?(?:ceiling\n)?");
 
     private final JournalDirectory directory;
     private final long lastUsedMs;
@@ -113,17 +116,8 @@ final class WriterOrigin {
      */
     void renew() {
         final Path file = directory.writerOrigin();
-        final Path temporary = JournalDirectory.fresh(file);
         try {
-            Files.deleteIfExists(temporary);
-            try (FileChannel channel =
-                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                channel.write(StandardCharsets.US_ASCII.encode(textOf(temporary)));
-                channel.force(true);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            isOriginal = true;
-            hasWarned = false;
+            write(file);
         } catch (final IOException e) {
             if (!isOriginal) {
                 throw new UncheckedIOException("cannot write the journal's origin file: file=" + file, e);
@@ -139,6 +133,25 @@ final class WriterOrigin {
         }
     }
 
+    /** Records on disk that the ceiling's file now exists. If this fails, no ceiling may be used. */
+    void onCeilingCreated() throws IOException {
+        write(directory.writerOrigin());
+        JournalDirectory.sync(directory.root());
+    }
+
+    private void write(final Path file) throws IOException {
+        final Path temporary = JournalDirectory.fresh(file);
+        Files.deleteIfExists(temporary);
+        try (FileChannel channel =
+                FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            channel.write(StandardCharsets.US_ASCII.encode(textOf(temporary)));
+            channel.force(true);
+        }
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        isOriginal = true;
+        hasWarned = false;
+    }
+
     /** Renews the file at most once a minute, and only if the journal has grown. Returns the work count. */
     int renewPeriodically(final long nowNs, final long positionLast) {
         if (positionLast == position || nowNs - renewedNs < INTERVAL_NS) {
@@ -152,7 +165,8 @@ final class WriterOrigin {
 
     private String textOf(final Path file) throws IOException {
         return "inode " + inodeOf(file) + '\n'
-                + (identity == 0 ? "" : "identity " + HexFormat.of().toHexDigits(identity) + '\n');
+                + (identity == 0 ? "" : "identity " + HexFormat.of().toHexDigits(identity) + '\n')
+                + (Files.notExists(directory.ceiling()) ? "" : "ceiling\n");
     }
 
     private static String inodeOf(final Path file) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JournalCeilingTest {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final long CEILING = 1000;
+
+    /** A release without ceilings demands a floor unless the whole origin file matches this. */
+    private static final Pattern EARLIER_ORIGIN = Pattern.compile("inode ([^\n]+)\n(?:identity ([0-9a-f]{16})\n)?");
 
     private final JournalRig rig = new JournalRig();
 
@@ -125,6 +129,21 @@ class JournalCeilingTest {
         assertFalse(Files.exists(ceilingOf(running)));
         assertEquals(List.of(), list(memory));
         assertEquals(0, floorAtStartOf(running));
+    }
+
+    @Test
+    void aReleaseWithoutCeilingsNeedsAFloorUntilACleanStop() throws IOException {
+        final JournalDirectory directory = new JournalDirectory(running);
+        final Path origin = directory.writerOrigin();
+        assertFalse(EARLIER_ORIGIN.matcher(Files.readString(origin)).matches());
+        assertTrue(WriterOrigin.of(directory).isOriginal());
+
+        WriterOrigin.of(directory).renew();
+        assertFalse(EARLIER_ORIGIN.matcher(Files.readString(origin)).matches());
+
+        journal.close();
+        journal = null;
+        assertTrue(EARLIER_ORIGIN.matcher(Files.readString(origin)).matches());
     }
 
     @ParameterizedTest
