@@ -2,6 +2,7 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.recovery.FenceState;
@@ -101,6 +102,7 @@ public final class JournalImport {
         try {
             StoredPartition.requireSame(source, target);
             final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : start(floor);
+            StoredCeiling.read(from).removeWitness(from);
             StoredPartition.copy(source, target);
             if (Files.exists(staging)) {
                 Files.move(staging, target, StandardCopyOption.ATOMIC_MOVE);

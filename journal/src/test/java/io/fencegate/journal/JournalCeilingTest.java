@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -72,9 +73,46 @@ class JournalCeilingTest {
     @Test
     void aKilledGatewayKeepsItsFencesAndGetsNoFloor() throws IOException {
         acknowledge(2);
+        kill();
 
-        assertEquals(0, floorAtStartOf(crashImage()));
-        assertEquals(2, highestTokenIn(temporary.resolve("crashed")));
+        assertEquals(0, floorAtStartOf(running));
+        assertEquals(2, highestTokenIn(running));
+        assertEquals(List.of(), list(memory));
+    }
+
+    @Test
+    void aStartOfACopyLeavesTheOriginalItsWitness() throws IOException {
+        final Path witness = witness();
+        try (Journal copy = JournalRig.open(crashImage())) {
+            copy.createCeiling(memory);
+        }
+
+        assertEquals(List.of(witness), list(memory));
+    }
+
+    @Test
+    void aWitnessWhoseCeilingIsGoneIsDeletedWithTheNextOne() throws IOException {
+        final Path orphan = witness();
+        kill();
+        Files.delete(ceilingOf(running));
+
+        journal = JournalRig.open(running);
+        journal.createCeiling(memory);
+
+        assertFalse(Files.exists(orphan));
+        assertEquals(List.of(witness()), list(memory));
+    }
+
+    @Test
+    void anImportDeletesTheWitnessOnlyOnceTheSourceIsRetired() throws IOException {
+        final Path witness = witness();
+        kill();
+        final JournalConfig member = JournalRig.config(temporary.resolve("member"));
+        final Consumer<JournalImport.Step> check =
+                step -> assertEquals(step != JournalImport.Step.INSTALLED, Files.exists(witness), step.name());
+
+        new JournalImport(running, member, check).run(Floor.NONE);
+
         assertEquals(List.of(), list(memory));
     }
 
@@ -260,6 +298,18 @@ class JournalCeilingTest {
             }
         }
         return image;
+    }
+
+    /** Leaves the journal and its witness in place, as {@code kill -9} does. */
+    private void kill() throws IOException {
+        final Path image = crashImage();
+        final Path witness = witness();
+        final byte[] witnessed = Files.readAllBytes(witness);
+        journal.close();
+        journal = null;
+        IoUtil.delete(running.toFile(), false);
+        Files.move(image, running);
+        Files.write(witness, witnessed);
     }
 
     private long floorAtStartOf(final Path directory) {

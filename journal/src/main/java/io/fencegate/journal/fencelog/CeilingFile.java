@@ -41,7 +41,7 @@ public final class CeilingFile implements AutoCloseable {
      */
     public static CeilingFile create(final JournalDirectory directory, final long journalId, final Path sharedMemory)
             throws IOException {
-        final Witness witness = Witness.create(sharedMemory, journalId);
+        final Witness witness = Witness.create(sharedMemory, directory, journalId);
         final Path temporary = JournalDirectory.fresh(directory.ceiling());
         FileChannel channel = null;
         try {
@@ -55,7 +55,7 @@ public final class CeilingFile implements AutoCloseable {
             return file;
         } catch (final IOException e) {
             CloseHelper.quietCloseAll(channel, witness);
-            Witness.delete(witness.path());
+            Witness.delete(witness.path(), directory);
             Files.deleteIfExists(temporary);
             throw e;
         }

@@ -130,8 +130,13 @@ public record StoredCeiling(long token, Path witness) {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot remove the token ceiling: file=" + directory.ceiling(), e);
         }
+        removeWitness(directory);
+    }
+
+    /** Removes the witness, unless the directory is a copy in another place. A later start applies the ceiling. */
+    public void removeWitness(final JournalDirectory directory) {
         if (witness != null) {
-            Witness.delete(witness);
+            Witness.delete(witness, directory);
         }
     }
 }

@@ -1,12 +1,14 @@
 package io.fencegate.journal.fencelog;
 
 import io.fencegate.journal.disk.FileSystemKind;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.CeilingRecovery;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.UUID;
@@ -27,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * ID alone would not show that, because a remount or a failed write-back loses pages too.
  *
  * <pre>
- *  0 journalId   8 the kernel's boot ID   24 offset
+ *  0 journalId   8 the kernel's boot ID   24 offset   32 the journal's real path
  * </pre>
  *
  * <p>{@link #store} belongs to the event loop, and does not allocate.
@@ -48,15 +51,26 @@ final class Witness implements AutoCloseable {
         buffer = new UnsafeBuffer(mapping);
     }
 
-    /** Creates a witness with a name that was never used, in a directory that must be on a tmpfs. */
-    static Witness create(final Path directory, final long journalId) throws IOException {
+    /**
+     * Creates a witness with a name that was never used, in a directory that must be on a tmpfs. Deletes the journal's
+     * earlier ones there, which an interrupted start or a restore may have left.
+     */
+    static Witness create(final Path directory, final JournalDirectory journal, final long journalId)
+            throws IOException {
         final FileSystemKind kind = FileSystemKind.below(directory);
         if (!kind.isMemory()) {
             throw new IOException("the shared-memory directory is not on a tmpfs: dir=" + directory + " type=" + kind);
         }
-        final ByteBuffer content = content(journalId);
-        final Path path =
-                directory.toAbsolutePath().resolve(PREFIX + HexFormat.of().toHexDigits(new SecureRandom().nextLong()));
+        final String prefix = PREFIX + HexFormat.of().toHexDigits(journalId) + '-';
+        final String[] earlier = directory.toFile().list((parent, name) -> name.startsWith(prefix));
+        for (final String name : earlier == null ? new String[0] : earlier) {
+            delete(directory.resolve(name), journal);
+        }
+        final byte[] journalPath = pathOf(journal);
+        final ByteBuffer content = ByteBuffer.allocate(LENGTH + journalPath.length);
+        content.put(header(journalId)).put(journalPath).flip();
+        final String unique = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+        final Path path = directory.toAbsolutePath().resolve(prefix + unique);
         try (FileChannel channel = FileChannel.open(
                 path,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
@@ -67,7 +81,7 @@ final class Witness implements AutoCloseable {
             }
             return new Witness(path, channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH));
         } catch (final IOException e) {
-            delete(path);
+            path.toFile().delete();
             throw e;
         }
     }
@@ -77,11 +91,11 @@ final class Witness implements AutoCloseable {
         try {
             if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
                     || !Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(owner)
-                    || Files.size(path) != LENGTH) {
+                    || Files.size(path) < LENGTH) {
                 return CeilingRecovery.NO_WITNESS;
             }
             final ByteBuffer found = ByteBuffer.wrap(Files.readAllBytes(path)).order(ByteOrder.nativeOrder());
-            return found.slice(0, OFFSET_AT).equals(content(journalId).limit(OFFSET_AT))
+            return found.slice(0, OFFSET_AT).equals(header(journalId).limit(OFFSET_AT))
                     ? found.getLong(OFFSET_AT)
                     : CeilingRecovery.NO_WITNESS;
         } catch (final IOException unreadable) {
@@ -89,7 +103,7 @@ final class Witness implements AutoCloseable {
         }
     }
 
-    private static ByteBuffer content(final long journalId) throws IOException {
+    private static ByteBuffer header(final long journalId) throws IOException {
         final UUID boot;
         try {
             boot = UUID.fromString(Files.readString(BOOT_ID).strip());
@@ -104,10 +118,23 @@ final class Witness implements AutoCloseable {
                 .clear();
     }
 
-    /** Deletes a witness, if possible. One that stays is harmless, because no journal names it. */
-    static void delete(final Path path) {
-        if (path.toFile().getName().startsWith(PREFIX)) {
-            path.toFile().delete();
+    private static byte[] pathOf(final JournalDirectory journal) throws IOException {
+        return journal.root().toRealPath().toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Deletes a witness, if it is that directory's. A copy of a journal names the one that its original needs. */
+    static void delete(final Path path, final JournalDirectory journal) {
+        try {
+            final byte[] journalPath = pathOf(journal);
+            final int end = LENGTH + journalPath.length;
+            if (path.toFile().getName().startsWith(PREFIX)
+                    && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                    && Files.size(path) == end
+                    && Arrays.equals(journalPath, Arrays.copyOfRange(Files.readAllBytes(path), LENGTH, end))) {
+                Files.delete(path);
+            }
+        } catch (final IOException unusable) {
+            // One that stays is harmless, and takes one page until the next reboot.
         }
     }
 
