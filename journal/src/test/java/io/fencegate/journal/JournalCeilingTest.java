@@ -10,6 +10,7 @@ import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.CeilingFile;
 import io.fencegate.journal.fencelog.StoredCeiling;
+import io.fencegate.testsupport.MemoryTempDirFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,6 +269,27 @@ class JournalCeilingTest {
             assertTrue(refusal.getMessage().contains("not on a tmpfs"), refusal.getMessage());
             assertFalse(Files.exists(ceilingOf(other)));
         }
+    }
+
+    @Test
+    void theWitnessOfATestsJournalEndsWithItsTemporaryDirectory() throws IOException {
+        final Path witness;
+        try (MemoryTempDirFactory factory = new MemoryTempDirFactory()) {
+            final Path directory = factory.createTempDirectory(null, null);
+            try (Journal other = JournalRig.open(directory)) {
+                other.createCeiling(SHARED_MEMORY);
+                witness = StoredCeiling.read(new JournalDirectory(directory)).witness();
+                Files.delete(ceilingOf(directory));
+            } finally {
+                IoUtil.delete(directory.toFile(), false);
+            }
+            try (MemoryTempDirFactory unrelated = new MemoryTempDirFactory()) {
+                Files.delete(unrelated.createTempDirectory(null, null));
+            }
+            assertTrue(Files.exists(witness));
+        }
+
+        assertFalse(Files.exists(witness));
     }
 
     @Test
