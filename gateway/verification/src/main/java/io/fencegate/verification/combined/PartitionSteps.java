@@ -73,6 +73,7 @@ final class PartitionSteps {
                 ContentCheck.checkJournal(partition.gateway().nodes().get(0).journal(), partition.model());
         partition.close();
         totals.add(partition, backups.count(), range);
+        totals.addCeilingsApplied(servers.ceilingsApplied());
     }
 
     @Override

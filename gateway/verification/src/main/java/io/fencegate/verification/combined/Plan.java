@@ -42,6 +42,8 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
         SHORT_REPLICATED.forEach(step -> entries.add(new Entry(REPLICATED, step)));
         Collections.shuffle(entries, random);
         entries.add(0, new Entry(REPLICATED, Step.IMPORT));
+        // First, so that the other steps meet the token floor that it leaves.
+        entries.add(0, new Entry(SINGLE, Step.LOSE_WITNESS));
         return new Plan(smallLimits(), entries);
     }
 

@@ -1,6 +1,9 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Invocation;
 import io.fencegate.verification.combined.system.Product;
@@ -15,6 +18,7 @@ final class ServerSteps {
     private final PartitionRun partition;
     private final Product product;
     private final Random random;
+    private int ceilingsApplied;
 
     ServerSteps(final PartitionRun partition, final Random random) {
         this.partition = partition;
@@ -70,6 +74,30 @@ final class ServerSteps {
         }
         partition.gateway().stop(nodes, isClean);
         partition.gateway().start();
+    }
+
+    /** Kills a node and deletes its witness, as a new container does. Its start must then apply a token ceiling. */
+    void loseWitness() {
+        final Gateway.Node node = anyNode();
+        final JournalDirectory journal = new JournalDirectory(node.journal());
+        partition.gateway().stop(List.of(node), false);
+        final StoredCeiling ceiling = StoredCeiling.read(journal);
+        ceiling.removeWitness(journal);
+        partition.gateway().start();
+        if (ceiling.token() > 0) {
+            try (FenceLogFiles files = FenceLogFiles.open(journal)) {
+                final long floor = files.checkpoint().floor();
+                if (floor <= ceiling.token()) {
+                    throw Product.violation("the token floor " + floor + " is not above " + ceiling);
+                }
+            }
+            ceilingsApplied++;
+        }
+    }
+
+    /** Returns how many starts have turned a token ceiling into a floor. */
+    int ceilingsApplied() {
+        return ceilingsApplied;
     }
 
     /** Restarts every node while its disk is below the reserve and nobody writes, and then frees space. */

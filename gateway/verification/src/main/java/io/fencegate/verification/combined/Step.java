@@ -9,6 +9,7 @@ enum Step {
     RETAIN(4, (servers, backups) -> servers.retain()),
     STOP(3, (servers, backups) -> servers.restart(true)),
     KILL(4, (servers, backups) -> servers.restart(false)),
+    LOSE_WITNESS(2, (servers, backups) -> servers.loseWitness()),
     EXHAUST_RESERVE(1, (servers, backups) -> servers.exhaustReserve()),
     FILL_DISK(1, (servers, backups) -> servers.fillDisk()),
     RESTART_ON_FULL_DISK(2, (servers, backups) -> servers.restartOnFullDisk()),

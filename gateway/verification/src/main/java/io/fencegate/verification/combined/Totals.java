@@ -18,9 +18,14 @@ final class Totals {
     private long largeBatches;
     private long followedByOffset;
     private long keptRead;
+    private long ceilingsApplied;
 
     synchronized void onStep() {
         steps++;
+    }
+
+    synchronized void addCeilingsApplied(final int count) {
+        ceilingsApplied += count;
     }
 
     /** Adds a partition at the end of its round, with what one of its journals then holds. */
@@ -51,6 +56,7 @@ final class Totals {
                 .with("snapshots", snapshots)
                 .with("largeBatches", largeBatches)
                 .with("followedByOffset", followedByOffset)
-                .with("keptRead", keptRead);
+                .with("keptRead", keptRead)
+                .with("ceilingsApplied", ceilingsApplied);
     }
 }
