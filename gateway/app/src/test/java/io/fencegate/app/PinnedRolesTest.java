@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.openhft.affinity.Affinity;
 import org.junit.jupiter.api.Tag;
@@ -95,6 +99,17 @@ class PinnedRolesTest {
             assertNull(server.line(), "it started");
             assertEquals(2, server.awaitExit(), server.err());
             assertTrue(server.err().contains(cause), server.err());
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void partitionsGetACoreEachOrAWarning() throws Exception {
+        final int usable = Topology.read(new LinuxHost()::text).usable().size();
+        assumeTrue(usable > 1, "needs two cores");
+        try (Spawned up = up("gateway.partitions=2", "threads.mode=pinned", "threads.idle=backoff")) {
+            final String expected = usable > 2 ? "verified: eventLoopCore=\\d+,\\d+ " : "2 event loops share that core";
+            assertTrue(Pattern.compile(expected).matcher(up.err()).find(), up.err());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Where the threads of a host's pinned gateway, or of its pinned gateway members, run.
+ * Where the threads of a host's pinned gateways or gateway members run.
  *
  * @param eventLoops the CPU on which each event loop spins, never empty
  * @param others the CPUs of every other thread, never empty
@@ -153,8 +153,8 @@ public record CorePlan(Topology topology, List<Cpu> eventLoops, SortedSet<Intege
     private static IllegalArgumentException tooFew(final Topology topology, final int count) {
         final String need = count == 1
                 ? "a pinned event loop needs Linux and 2 usable cores, one for itself"
-                : count + " pinned gateway members on one host need Linux and " + (count + 1)
-                        + " usable cores, one for each event loop";
+                : count + " pinned event loops on one host need Linux and " + (count + 1)
+                        + " usable cores, one for each";
         return new IllegalArgumentException(
                 need + " and one for all other threads: usableCores=[" + CpuList.format(topology.ids()) + "]");
     }

@@ -59,7 +59,7 @@ public final class Settings {
                     + String.join(", ", Threading.NAMES)
                     + "; the first is the event loop, and unlisted threads are not pinned."
                     + " With pinned, only the event loop's core, or empty for the one that plan proposes;"
-                    + " for several gateway members on one host, a core for each."
+                    + " for several partitions or gateway members on one host, a core for each."
                     + " With shared, it must be empty.");
 
     public static final Setting<List<Integer>> DRIVER_CORES = new Setting<>(
@@ -240,7 +240,8 @@ public final class Settings {
             "gateway.partitions",
             "1",
             Readers.integer(1, PARTITIONS_MAX),
-            "Number of partitions that fencegate up runs, 1 to " + PARTITIONS_MAX + ". Other commands ignore it.");
+            "Number of partitions that fencegate up runs, and that plan and doctor allow for, 1 to " + PARTITIONS_MAX
+                    + ".");
 
     public static final Setting<Integer> FENCES_CAPACITY = new Setting<>(
             "fences.capacity",

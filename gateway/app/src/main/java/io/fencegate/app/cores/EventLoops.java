@@ -3,8 +3,11 @@ package io.fencegate.app.cores;
 import io.fencegate.app.config.ClusterSize;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.Topology;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /**
  * The event loops that each get a core of this host under {@code threads.mode=pinned}. Gateway members share a host if
@@ -17,14 +20,24 @@ import java.util.List;
 public record EventLoops(int count, int first, int own) {
     static final EventLoops ONE = all(1);
 
-    /** Returns those of a process that runs a single gateway, or all members of a replicated one. */
+    /** Returns those of {@code up}, which runs the gateway or all members of every partition. */
     static EventLoops ofProcess(final Configuration configuration) {
         if (!Settings.isReplicated(configuration)) {
-            return ONE;
+            return ofPartitions(configuration, EventLoops::usableCores);
         }
         final int listed = configuration.get(Settings.GATEWAY_MEMBERS).size();
         final ClusterSize size = configuration.get(Settings.GATEWAY_NODES).orElse(ClusterSize.THREE);
         return all((listed > 0 ? listed : size.count()) * configuration.get(Settings.GATEWAY_PARTITIONS));
+    }
+
+    /** Returns those of unreplicated partitions, which share a core if the host has too few or only one is chosen. */
+    static EventLoops ofPartitions(final Configuration configuration, final IntSupplier usableCores) {
+        final int partitions = configuration.get(Settings.GATEWAY_PARTITIONS);
+        if (partitions == 1 || hasOneCore(configuration)) {
+            return ONE;
+        }
+        final boolean areChosen = !configuration.get(Settings.THREADS_CORES).isEmpty();
+        return areChosen || usableCores.getAsInt() > partitions ? all(partitions) : ONE;
     }
 
     /** Returns those of a process that runs one member of {@code gateway.members}. */
@@ -48,6 +61,10 @@ public record EventLoops(int count, int first, int own) {
                 : all(Collections.max(hosts.stream()
                         .map(host -> Collections.frequency(hosts, host))
                         .toList()));
+    }
+
+    private static int usableCores() {
+        return Topology.read(new LinuxHost()::text).usable().size();
     }
 
     private static EventLoops all(final int count) {

@@ -58,13 +58,18 @@ public final class Pinning {
     }
 
     /**
-     * Plans the layout of a single gateway, or of all members of a replicated one, without applying it.
+     * Plans the layout of all gateways and members that {@code up} runs, without applying it.
      *
      * @return empty unless {@code threads.mode=pinned}
      * @throws ConfigurationException if this host lacks the cores for the configuration
      */
     public static Optional<Pinning> of(final Configuration configuration) {
         return of(configuration, EventLoops.ofProcess(configuration));
+    }
+
+    /** Like {@link #of(Configuration)}, for a process that runs one unreplicated gateway. */
+    public static Optional<Pinning> ofSingle(final Configuration configuration) {
+        return of(configuration, EventLoops.ONE);
     }
 
     /** Like {@link #of(Configuration)}, for a process that runs member {@code id} of {@code gateway.members}. */
@@ -116,7 +121,7 @@ public final class Pinning {
                 count == 1
                         ? "threads.mode=pinned takes one core, the event loop's: " + setting
                                 + "; list one core or leave it empty"
-                        : "threads.mode=pinned takes one core for each gateway member on this host: members=" + count
+                        : "threads.mode=pinned takes one core for each event loop on this host: eventLoops=" + count
                                 + " " + setting + "; list " + count + " different cores or leave it empty");
     }
 
@@ -153,7 +158,8 @@ public final class Pinning {
         if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
             return Optional.empty();
         }
-        final EventLoops loops = EventLoops.ofHost(configuration);
+        final boolean isReplicated = Settings.isReplicated(configuration);
+        final EventLoops loops = isReplicated ? EventLoops.ofHost(configuration) : EventLoops.ONE;
         final List<Integer> cores = chosenCores(configuration, loops.count());
         final CorePlan plan;
         try {
@@ -175,12 +181,12 @@ public final class Pinning {
         for (int pass = 0; pass < PASSES_MAX; pass++) {
             final List<Task> tasks = threads.list();
             misplaced = tasks.stream()
-                    .filter(task -> !task.cpus().equals(coresOf(task)))
+                    .filter(task -> !task.cpus().equals(coresOf(task, tasks)))
                     .toList();
             if (misplaced.isEmpty() && hasItsEventLoops.test(tasks)) {
                 return describe(tasks);
             }
-            misplaced.forEach(task -> threads.tryMove(task.id(), coresOf(task)));
+            misplaced.forEach(task -> threads.tryMove(task.id(), coresOf(task, tasks)));
         }
         throw new CommandException(
                 ExitCode.USAGE,
@@ -190,12 +196,20 @@ public final class Pinning {
                         + "; allow sched_setaffinity on these cores, or use --profile laptop");
     }
 
-    private Set<Integer> coresOf(final Task task) {
+    private Set<Integer> coresOf(final Task task, final List<Task> tasks) {
         if (isEventLoop(task)) {
-            return members == null ? Set.of(plan.eventLoop().id()) : task.cpus();
+            return members == null ? Set.of(coreOfGateway(task, tasks)) : task.cpus();
         }
         final boolean isPinnedBySetting = task.cpus().size() == 1 && configuredCores.containsAll(task.cpus());
         return isPinnedBySetting ? task.cpus() : plan.others();
+    }
+
+    /** The event loops of partitions all have the same name, so they get their cores in the order of their IDs. */
+    private int coreOfGateway(final Task eventLoop, final List<Task> tasks) {
+        final long earlier = tasks.stream()
+                .filter(task -> isEventLoop(task) && task.id() < eventLoop.id())
+                .count();
+        return eventLoops.get((int) (earlier % eventLoops.size())).id();
     }
 
     private boolean isEventLoop(final Task task) {
@@ -211,8 +225,13 @@ public final class Pinning {
                 tasks.stream().filter(task -> !isEventLoop(task)).toList();
         final Set<Integer> cpus =
                 others.stream().flatMap(task -> task.cpus().stream()).collect(Collectors.toSet());
+        final int running = tasks.size() - others.size();
+        final String warning = running > eventLoops.size()
+                ? "; " + running + " event loops share that core, so requests wait for time slices: give them "
+                        + (running + 1) + " cores, or use --profile laptop"
+                : "";
         return "affinities verified: eventLoopCore=" + CpuList.join(eventLoopIds()) + " isolated="
                 + eventLoops.stream().allMatch(Cpu::isIsolated) + " otherCores=[" + CpuList.format(cpus)
-                + "] otherThreads=" + others.size();
+                + "] otherThreads=" + others.size() + warning;
     }
 }

@@ -6,6 +6,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.ThreadsMode;
 import io.fencegate.app.cores.Pinning;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.Partition;
@@ -152,8 +153,10 @@ public final class LocalGateways {
     }
 
     private static void requireNoSettingOfOne(final Configuration configuration) {
+        final boolean isPinned = configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED;
         for (final Setting<?> setting : OF_ONE_GATEWAY) {
-            if (!configuration.text(setting).equals(setting.defaultText())) {
+            final boolean listsEventLoops = isPinned && setting.equals(Settings.THREADS_CORES);
+            if (!listsEventLoops && !configuration.text(setting).equals(setting.defaultText())) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         setting.name() + " (" + configuration.origin(setting)

@@ -81,7 +81,7 @@ public final class GatewayCommand extends ServerCommand {
                             + " or run all members here with: fencegate up --gateways 3");
         }
         GatewayDirectory.requireSingle(directory);
-        final Optional<Pinning> pinning = Pinning.of(configuration);
+        final Optional<Pinning> pinning = Pinning.ofSingle(configuration);
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);

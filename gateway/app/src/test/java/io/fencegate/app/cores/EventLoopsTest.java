@@ -18,7 +18,8 @@ class EventLoopsTest {
     @CsvSource(delimiter = '|', textBlock = """
             # settings                                                                | up | host
             gateway.nodes=1                                                           |  1 |  1
-            gateway.partitions=4                                                      |  1 |  1
+            gateway.partitions=4 threads.cores=1                                      |  1 |  1
+            gateway.partitions=2 threads.cores=1,2                                    |  2 |  2
             journal.durability=replicated                                             |  3 |  3
             gateway.nodes=5 gateway.partitions=2                                      | 10 | 10
             journal.durability=replicated gateway.members=a:10,b:10,c:10              |  3 |  1
@@ -28,6 +29,14 @@ class EventLoopsTest {
     void upRunsAllMembersAndAHostThoseWithItsName(final String settings, final int up, final int host) {
         assertEquals(new EventLoops(up, 0, up), EventLoops.ofProcess(configured(settings)));
         assertEquals(new EventLoops(host, 0, host), EventLoops.ofHost(configured(settings)));
+    }
+
+    @Test
+    void partitionsShareACoreOnlyIfTheHostHasTooFew() {
+        final Configuration configuration = configured("gateway.partitions=4");
+
+        assertEquals(new EventLoops(4, 0, 4), EventLoops.ofPartitions(configuration, () -> 5));
+        assertEquals(new EventLoops(1, 0, 1), EventLoops.ofPartitions(configuration, () -> 4));
     }
 
     @Test
