@@ -124,8 +124,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
                     plan.passed().reason());
         }
         if (plan.torn() != null) {
-            LOGGER.warn(
-                    "dropped an incomplete, unacknowledged tail of the fence log: file={} {}", fenceLog, plan.torn());
+            LOGGER.warn("dropped an incomplete, unsynced tail of the fence log: file={} {}", fenceLog, plan.torn());
         }
         if (plan.cut() != null) {
             LOGGER.warn(

@@ -1,7 +1,7 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Replays the checkpoint and the fence log entries after it. A torn tail was never acknowledged, and is dropped. Damage
+ * Replays the checkpoint and the fence log entries after it. A torn tail was never synced, and is dropped. Damage
  * below the synced offset is corruption.
  *
  * <p>Deterministic. Not thread-safe while reading, and immutable afterwards.

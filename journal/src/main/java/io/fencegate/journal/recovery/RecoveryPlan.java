@@ -8,7 +8,7 @@ package io.fencegate.journal.recovery;
  * @param records the number of valid records read after {@code checkpoint}
  * @param unjournaled the number of handles whose fence or reclaim only the fence log holds; the new generation journals
  *     them
- * @param torn a description of the fence log's unacknowledged tail that was dropped, or null
+ * @param torn a description of the fence log's unsynced tail that was dropped, or null
  * @param cut the journal's damaged tail to truncate, or null
  * @param passed damage to the checkpoint's last record that was skipped because the next record chains to it, or null
  */
