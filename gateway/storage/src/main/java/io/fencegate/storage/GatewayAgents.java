@@ -200,7 +200,7 @@ public final class GatewayAgents implements AutoCloseable {
             return journal.createCeiling(
                     Path.of(config.aeronDirectory()).toAbsolutePath().getParent());
         } catch (final IOException unusable) {
-            LOGGER.info("no token ceiling, so every open waits for a sync: {}", unusable.toString());
+            LOGGER.info("no token ceiling, so every open waits for a sync: {}", unusable.getMessage());
             return null;
         }
     }

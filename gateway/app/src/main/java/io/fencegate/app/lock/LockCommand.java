@@ -197,7 +197,8 @@ public final class LockCommand extends LeasingCommand {
 
     private static String refusalCause(final FencedException fenced) {
         return fenced.fenceClientId() == 0
-                ? "the lease's token is below the gateway's token floor, which was set by a restore or with --floor, or not above its reclaimed fences"
+                ? "the lease's token is below the gateway's token floor, which was set by a restore,"
+                        + " with --floor or after power loss, or not above its reclaimed fences"
                 : "the gateway has already seen this token or a higher one, as happens after a sequencer rebuild";
     }
 

@@ -156,7 +156,8 @@ final class ClientErrors {
                 "STALE_TOKEN: token " + Formats.token(stale.ourToken()) + " of resource=" + stale.resource()
                         + (stale.fenceClientId() == 0
                                 ? " is below the gateway's token floor " + Formats.token(stale.fenceToken())
-                                        + ", which was set by a restore, with --floor or by reclaiming idle fences"
+                                        + ", which was set by a restore, with --floor, after power loss"
+                                        + " or by reclaiming idle fences"
                                 : " is fenced by token " + Formats.token(stale.fenceToken()) + " of clientId="
                                         + Formats.clientId(stale.fenceClientId())
                                         + ": the resource was opened with a higher token")

@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
                     + " after its last accepted record.",
             "",
             "If the gateway refuses the token although the ticket still holds the lease (after a gateway"
-                    + " restore, a sequencer rebuild or a reclaim of newer fences), the lease is released and acquired again, and the new"
-                    + " ticket is printed on standard error."
+                    + " restore, power loss, a sequencer rebuild or a reclaim of newer fences), the lease is released"
+                    + " and acquired again, and the new ticket is printed on standard error."
         },
         footer = {
             "",
@@ -172,7 +172,7 @@ public final class WriteCommand extends ClientCommand {
         final String ticket = Ticket.format(opened);
         terminal()
                 .printNotice("the gateway no longer accepts the ticket's token, as happens after a gateway"
-                        + " restore (--floor) or a sequencer rebuild, or when newer fences were reclaimed;"
+                        + " restore (--floor), power loss or a sequencer rebuild, or when newer fences were reclaimed;"
                         + " the lease was released and acquired again; use the new ticket: " + ticket);
         print(
                 Formats.putToken(new JsonObject().put("healed", true).put("resource", name), opened.token())

@@ -27,7 +27,7 @@ record Explanation(String problem, String advice) {
     static Explanation ofFence(final Verdict verdict, final long fenceToken, final long fenceClientId) {
         if (verdict == Verdict.STALE_TOKEN && fenceToken != 0 && fenceClientId == 0) {
             return new Explanation(
-                    "The token is below the token floor set when the gateway was restored or replaced,"
+                    "The token is below the token floor set when the gateway was restored, replaced or lost power,"
                             + " or not above the fences that it has reclaimed",
                     "Open with openOrHeal, or run fencegate raise-floor " + fenceToken
                             + " and acquire a new lease. With an external issuer, see Change the issuer in docs/external-tokens.md.");
