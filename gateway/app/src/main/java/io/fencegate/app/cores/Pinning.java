@@ -1,5 +1,6 @@
 package io.fencegate.app.cores;
 
+import java.util.function.UnaryOperator;
 import io.fencegate.app.cli.AsyncOutput;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -123,6 +124,11 @@ public final class Pinning {
                                 + "; list one core or leave it empty"
                         : "threads.mode=pinned takes one core for each event loop on this host: eventLoops=" + count
                                 + " " + setting + "; list " + count + " different cores or leave it empty");
+    }
+
+    /** Returns what places the members of a process, which changes nothing if that is not pinned. */
+    public static UnaryOperator<MemberConfig> placement(final Optional<Pinning> pinning) {
+        return member -> pinning.map(layout -> layout.place(member)).orElse(member);
     }
 
     /** Returns the configuration of a gateway member whose event loop takes this process's next core. */

@@ -1,5 +1,6 @@
 package io.fencegate.app.launch;
 
+import java.util.function.UnaryOperator;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
@@ -7,7 +8,6 @@ import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.cores.Pinning;
 import io.fencegate.cluster.DirectoryInUseException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.MemberAddress;
@@ -107,7 +107,7 @@ public final class GatewayMembers {
      *
      * @param keys the seal keys
      * @param floor the token floor, if member 0 has to create the journal
-     * @param pinning places the members' threads
+     * @param placement places the members' threads
      * @return the gateway channel for clients
      * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
      *     leader
@@ -115,7 +115,7 @@ public final class GatewayMembers {
     public String launch(
             final Optional<SealKeyFile> keys,
             final Floor floor,
-            final Optional<Pinning> pinning,
+            final UnaryOperator<MemberConfig> placement,
             final Components components) {
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
@@ -136,7 +136,7 @@ public final class GatewayMembers {
             final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
             final GatewayMember member =
-                    components.add(launch(id, aeronDirectory, gateway, floor, pinning, components));
+                    components.add(launch(id, aeronDirectory, gateway, floor, placement, components));
             members.add(member);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }
@@ -158,7 +158,7 @@ public final class GatewayMembers {
             final Path aeronDirectory,
             final GatewayConfig gateway,
             final Floor floor,
-            final Optional<Pinning> pinning,
+            final UnaryOperator<MemberConfig> placement,
             final Components components) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
@@ -166,7 +166,7 @@ public final class GatewayMembers {
                     .withGateway(gateway)
                     .withFloor(floor));
             return GatewayMember.launch(
-                    pinning.map(layout -> layout.place(config)).orElse(config),
+                    placement.apply(config),
                     new Listener(components),
                     () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {

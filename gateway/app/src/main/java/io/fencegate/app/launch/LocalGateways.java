@@ -1,5 +1,7 @@
 package io.fencegate.app.launch;
 
+import java.util.function.UnaryOperator;
+import io.fencegate.replica.MemberConfig;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
@@ -7,7 +9,6 @@ import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.ThreadsMode;
-import io.fencegate.app.cores.Pinning;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
@@ -91,16 +92,16 @@ public final class LocalGateways {
      *
      * @param aeronDirectory the directory of the shared media driver
      * @param keys the seal keys; empty if tokens are external
-     * @param pinning places the threads of gateway members
+     * @param placement places the threads of gateway members
      */
     public String launch(
-            final String aeronDirectory, final Optional<SealKeyFile> keys, final Optional<Pinning> pinning) {
+            final String aeronDirectory, final Optional<SealKeyFile> keys, final UnaryOperator<MemberConfig> placement) {
         final StringJoiner channels = new StringJoiner(";");
         for (final Planned gateway : planned) {
             if (gateway.members() == null) {
                 channels.add(launchSingle(gateway, aeronDirectory, keys));
             } else {
-                channels.add(gateway.members().launch(keys, gateway.floor(), pinning, components));
+                channels.add(gateway.members().launch(keys, gateway.floor(), placement, components));
                 GatewayDirectory.mark(gateway.directory(), gateway.members().count());
             }
             DataDirectory.markJournal(gateway.directory());
