@@ -1,6 +1,5 @@
 package io.fencegate.app.cores;
 
-import java.util.function.UnaryOperator;
 import io.fencegate.app.cli.AsyncOutput;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**

@@ -1,6 +1,5 @@
 package io.fencegate.app.launch;
 
-import java.util.function.UnaryOperator;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.slf4j.event.Level;
 
@@ -166,9 +166,7 @@ public final class GatewayMembers {
                     .withGateway(gateway)
                     .withFloor(floor));
             return GatewayMember.launch(
-                    placement.apply(config),
-                    new Listener(components),
-                    () -> SharedMemory.protect(aeronDirectory));
+                    placement.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

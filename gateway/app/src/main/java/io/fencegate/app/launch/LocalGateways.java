@@ -1,7 +1,5 @@
 package io.fencegate.app.launch;
 
-import java.util.function.UnaryOperator;
-import io.fencegate.replica.MemberConfig;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
@@ -12,6 +10,7 @@ import io.fencegate.app.config.ThreadsMode;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
+import io.fencegate.replica.MemberConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 
 /**
  * The gateways that {@code up} runs: one for each partition, single or replicated. With several partitions, each has
@@ -95,7 +95,9 @@ public final class LocalGateways {
      * @param placement places the threads of gateway members
      */
     public String launch(
-            final String aeronDirectory, final Optional<SealKeyFile> keys, final UnaryOperator<MemberConfig> placement) {
+            final String aeronDirectory,
+            final Optional<SealKeyFile> keys,
+            final UnaryOperator<MemberConfig> placement) {
         final StringJoiner channels = new StringJoiner(";");
         for (final Planned gateway : planned) {
             if (gateway.members() == null) {

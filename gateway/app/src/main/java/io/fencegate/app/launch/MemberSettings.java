@@ -59,8 +59,9 @@ final class MemberSettings {
             throw new ConfigurationException(described + " applies only to a single gateway; use --profile pinned,"
                     + " or use --profile laptop and place a member's threads with gateway.cores and gateway.idle");
         }
-        final boolean isPlacedByHand = !configuration.get(Settings.GATEWAY_CORES).isEmpty()
-                || configuration.get(Settings.GATEWAY_IDLE) == IdlePolicy.SPIN;
+        final boolean isPlacedByHand =
+                !configuration.get(Settings.GATEWAY_CORES).isEmpty()
+                        || configuration.get(Settings.GATEWAY_IDLE) == IdlePolicy.SPIN;
         if (mode == ThreadsMode.PINNED && isPlacedByHand) {
             throw new ConfigurationException(described + " gives only a member's event loop a core, but gateway.cores="
                     + configuration.text(Settings.GATEWAY_CORES) + " gateway.idle="

@@ -70,7 +70,10 @@ public final class GatewayCommand extends ServerCommand {
             final GatewayMembers member = GatewayMembers.one(configuration, directory, terminal(), node);
             final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
             final String channel = member.launch(
-                    SealKeyFile.configured(configuration), floor.floor(configuration), Pinning.placement(pinning), components);
+                    SealKeyFile.configured(configuration),
+                    floor.floor(configuration),
+                    Pinning.placement(pinning),
+                    components);
             pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
             return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         }

@@ -105,7 +105,8 @@ public final class UpCommand extends ServerCommand {
         }
 
         // 4. Start the gateways.
-        endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, Pinning.placement(pinning)));
+        endpoints.with(
+                Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, Pinning.placement(pinning)));
         pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
 
         // 5. Publish the endpoints, so that other commands can connect.

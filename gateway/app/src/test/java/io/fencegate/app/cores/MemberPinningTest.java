@@ -79,7 +79,11 @@ class MemberPinningTest {
                 .toList();
         assertEquals(
                 List.of("gw-0-service", "gw-1-service", "gw-2-service"),
-                tasks.stream().filter(pinning::isEventLoop).map(Task::name).sorted().toList());
+                tasks.stream()
+                        .filter(pinning::isEventLoop)
+                        .map(Task::name)
+                        .sorted()
+                        .toList());
         assertTrue(tasks.stream().anyMatch(task -> task.name().equals("gate-records")), tasks::toString);
         for (final Task task : tasks) {
             assertEquals(Set.of(pinning.isEventLoop(task) ? core : other), task.cpus(), task.name());

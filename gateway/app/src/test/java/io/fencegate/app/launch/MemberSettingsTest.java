@@ -42,7 +42,9 @@ class MemberSettingsTest {
 
     @Test
     void aPinnedMembersOtherThreadsSleepAndAreNotPlacedOneByOne() {
-        assertEquals(IdlePolicy.WAKE, nodeWith(Map.of("threads.mode", "pinned")).threading().idlePolicy());
+        assertEquals(
+                IdlePolicy.WAKE,
+                nodeWith(Map.of("threads.mode", "pinned")).threading().idlePolicy());
 
         assertRefused("gateway.cores=0", Map.of("threads.mode", "pinned", "gateway.cores", "0"));
         assertRefused("with threads.cores", Map.of("threads.mode", "pinned", "gateway.idle", "spin"));
@@ -50,7 +52,8 @@ class MemberSettingsTest {
     }
 
     private static void assertRefused(final String cause, final Map<String, String> settings) {
-        final String message = assertThrows(ConfigurationException.class, () -> nodeWith(settings)).getMessage();
+        final String message = assertThrows(ConfigurationException.class, () -> nodeWith(settings))
+                .getMessage();
         assertTrue(message.contains(cause), message);
     }
 
