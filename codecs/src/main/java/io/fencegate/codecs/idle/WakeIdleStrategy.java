@@ -17,10 +17,25 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     /** The longest sleep of a thread that also has work for which it gets no wake-up, in milliseconds. */
     public static final long SLEEP_MAX_MS = 20;
 
-    private final WakeSignal signal;
-    private final SpinPhase spin;
+    /** The longest sleep of a thread that rests, in milliseconds. */
+    public static final long REST_MAX_MS = 100;
 
+    /** A thread may rest once no wake-up has brought it work for this long. Clients bring some every second. */
+    static final long REST_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final WakeSignal signal;
+    private final SpinPhase spin = new SpinPhase(Long.MAX_VALUE);
+    private final NanoClock clock;
+    private final long spinMinNs;
+
+    private long spinMaxNs;
+    private long spinNs;
     private long sleepMaxMs = SLEEP_MAX_MS;
+    private long lastWakeUpNs;
+    private long activeNs;
+    private boolean isAfterWakeUp;
+    private boolean mayRest;
+    private boolean isResting;
     private boolean isArmed;
     private boolean hasTimedOut;
 
@@ -32,7 +47,10 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     WakeIdleStrategy(final WakeSignal signal, final long spinNs, final NanoClock clock) {
         super(clock);
         this.signal = signal;
-        spin = new SpinPhase(spinNs);
+        this.clock = clock;
+        this.spinNs = spinNs;
+        spinMinNs = spinNs;
+        spinMaxNs = spinNs;
     }
 
     /** Returns a strategy that never spins, for a housekeeping thread that is never woken. */
@@ -46,16 +64,43 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
         return this;
     }
 
+    /** Makes the thread stay awake between requests for as long as they come less than {@code maxNs} apart. */
+    public WakeIdleStrategy spinUpTo(final long maxNs) {
+        spinMaxNs = maxNs;
+        return this;
+    }
+
+    /** Lets sleeps grow to {@link #REST_MAX_MS} while the thread has no clients, unless they have another limit. */
+    public WakeIdleStrategy allowRest() {
+        mayRest = true;
+        lastWakeUpNs = clock.nanoTime();
+        activeNs = lastWakeUpNs;
+        return this;
+    }
+
+    /** Returns whether the last sleep was one of a thread that rests, and timed out. */
+    public boolean isResting() {
+        return isResting;
+    }
+
     /** Returns whether the current duty cycle follows a timeout, so that any work it finds came without a wake-up. */
     public boolean hasTimedOut() {
         return hasTimedOut;
     }
 
     @Override
+    public void idle(final int workCount) {
+        if (workCount > 0 && isAfterWakeUp) {
+            activeNs = lastWakeUpNs;
+        }
+        super.idle(workCount);
+    }
+
+    @Override
     void idleAfter(final long waitedNs) {
         if (isArmed) {
-            sleep(TimeUnit.NANOSECONDS.toMillis(waitedNs));
-        } else if (!spin.tryWait(waitedNs)) {
+            sleep(waitedNs);
+        } else if (waitedNs >= spinNs || !spin.tryWait(waitedNs)) {
             isArmed = true;
             signal.arm();
         }
@@ -65,14 +110,24 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     public void reset() {
         super.reset();
         hasTimedOut = false;
+        isResting = false;
         if (isArmed) {
             isArmed = false;
             signal.disarm();
         }
     }
 
-    private void sleep(final long timeoutMs) {
-        if (signal.await(Math.min(Math.max(timeoutMs, 1), sleepMaxMs))) {
+    private void sleep(final long waitedNs) {
+        final long startNs = clock.nanoTime();
+        final boolean rests = mayRest && sleepMaxMs == SLEEP_MAX_MS && startNs - activeNs > REST_AFTER_NS;
+        final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs), 1);
+        final boolean isWoken = signal.await(Math.min(timeoutMs, rests ? REST_MAX_MS : sleepMaxMs));
+        final long endNs = clock.nanoTime();
+        spinNs = isWoken && waitedNs + endNs - startNs < spinMaxNs ? spinMaxNs : spinMinNs;
+        isResting = rests && !isWoken;
+        isAfterWakeUp = isWoken;
+        if (isWoken) {
+            lastWakeUpNs = endNs;
             reset();
         } else {
             hasTimedOut = true;

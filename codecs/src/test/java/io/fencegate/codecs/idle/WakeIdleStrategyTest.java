@@ -45,6 +45,51 @@ class WakeIdleStrategyTest implements WakeSignal {
         assertEquals(List.of("20", "disarm", "arm", "1"), calls);
     }
 
+    @Test
+    void aThreadThatNobodyWakesRestsUntilTheNextWakeUp() {
+        idle.allowRest();
+        idle(1);
+        nowNs += WakeIdleStrategy.REST_AFTER_NS;
+        idle(3);
+        assertEquals(List.of("arm", "20", "100"), calls);
+        assertTrue(idle.isResting());
+
+        wake();
+        idle(1);
+        idle.idle(1);
+        idle(1);
+        assertFalse(idle.isResting());
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        calls.clear();
+        idle(2);
+        assertEquals(List.of("arm", "20"), calls);
+    }
+
+    @Test
+    void aShortSleepLengthensTheSpinAndALongOneEndsThat() {
+        final long longestNs = TimeUnit.MILLISECONDS.toNanos(2);
+        idle.spinUpTo(longestNs);
+        idle(1);
+        nowNs += 1_000;
+        idle(1);
+        wake();
+        idle(2);
+
+        calls.clear();
+        nowNs += 10_000;
+        idle(1);
+        assertEquals(List.of(), calls);
+
+        nowNs += longestNs;
+        idle(1);
+        wake();
+        idle(2);
+        calls.clear();
+        nowNs += 10_000;
+        idle(1);
+        assertEquals(List.of("arm"), calls);
+    }
+
     private void idle(final int times) {
         IntStream.range(0, times).forEach(i -> idle.idle(0));
     }
