@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
@@ -21,6 +22,9 @@ public final class DoorbellRinger implements AutoCloseable {
     private final ByteBuffer oneByte = ByteBuffer.allocateDirect(1);
     private SocketChannel socket;
     private UnsafeBuffer state;
+
+    /** Whether an interrupt kept the last attempt from connecting, so that a later ring tries again. */
+    private boolean wasInterrupted;
 
     /** Creates a ringer that is not yet connected. */
     public DoorbellRinger(final DoorbellAddress address) {
@@ -46,12 +50,16 @@ public final class DoorbellRinger implements AutoCloseable {
             }
         } catch (final IOException | UnsupportedOperationException unreachable) {
             close();
+            wasInterrupted = unreachable instanceof ClosedByInterruptException;
         }
         return state != null;
     }
 
     /** Wakes the owner if it sleeps. Call it after publishing work. */
     public void ring() {
+        if (wasInterrupted && !Thread.currentThread().isInterrupted()) {
+            connect();
+        }
         if (state != null && DoorbellAddress.claimWakeUp(state)) {
             try {
                 socket.write(oneByte.clear());
@@ -65,6 +73,7 @@ public final class DoorbellRinger implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(socket);
         BufferUtil.free(state);
+        wasInterrupted = false;
         socket = null;
         state = null;
     }

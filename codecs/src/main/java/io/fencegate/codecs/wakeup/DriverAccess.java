@@ -15,6 +15,7 @@ public final class DriverAccess implements AutoCloseable {
     private final DoorbellRinger ringer;
     private final ParkSignal response = new ParkSignal();
     private boolean isArmed;
+    private boolean hasPublished;
 
     /** Connects to the running driver in a directory. */
     public DriverAccess(final String aeronDirectory) {
@@ -32,6 +33,7 @@ public final class DriverAccess implements AutoCloseable {
      * Call after publishing a UDP message. If the client polls a local driver, the message is sent by the next poll.
      */
     public void onPublished() {
+        hasPublished = true;
         if (local == null || !local.isPolled()) {
             ringer.ring();
         } else if (local.waiters().shouldSleep()) {
@@ -85,7 +87,10 @@ public final class DriverAccess implements AutoCloseable {
     /** Sends and receives, if the driver is in this process. */
     public void poll() {
         if (local != null && !local.waiters().shouldSleep()) {
-            local.poll();
+            if (hasPublished || !local.wasJustPolledByOther(this)) {
+                local.poll(this);
+            }
+            hasPublished = false;
         }
     }
 

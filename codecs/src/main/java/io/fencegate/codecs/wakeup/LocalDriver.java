@@ -1,6 +1,8 @@
 package io.fencegate.codecs.wakeup;
 
+import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.DatagramChannel;
@@ -12,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -24,17 +28,23 @@ import org.agrona.concurrent.IdleStrategy;
  * driver's thread ends. Thread-safe.
  */
 public final class LocalDriver {
-    /** The driver's thread takes over after this time without a poll: longer than a polling thread sleeps. */
-    private static final long STANDBY_MS = 2 * WakeIdleStrategy.SLEEP_MAX_MS;
+    private static final long REPEAT_NS = 3_000;
+
+    /** The executor is not woken to resolve a name again. */
+    private static final long EXECUTOR_SLEEP_MAX_MS = 200;
 
     private static final Map<Path, LocalDriver> RUNNING = new ConcurrentHashMap<>();
 
     private final SharedAgent agent = new SharedAgent();
     private final ResponseWaiters waiters = new ResponseWaiters();
+    private final CommandTraffic commands = new CommandTraffic();
     private final List<DatagramChannel> sockets = new ArrayList<>();
     private final List<Doorbell> watchers = new ArrayList<>();
     private final AtomicBoolean wasPolled = new AtomicBoolean();
+    private final AtomicReference<DriverAccess> idlePoller = new AtomicReference<>();
+    private final AtomicLong idlePollNs = new AtomicLong();
     private final String aeronDirectory;
+    private final long standbyMs;
     private final DoorbellRinger gateway;
     private volatile Doorbell doorbell;
     private volatile boolean isStandingBy;
@@ -42,6 +52,12 @@ public final class LocalDriver {
 
     /** Prepares for a driver that has not been launched yet. */
     public LocalDriver(final String aeronDirectory) {
+        this(aeronDirectory, WakeIdleStrategy.SLEEP_MAX_MS);
+    }
+
+    /** The driver's thread takes over once there has been no poll for twice the polling thread's longest sleep. */
+    public LocalDriver(final String aeronDirectory, final long pollerSleepMaxMs) {
+        standbyMs = 2 * pollerSleepMaxMs;
         this.aeronDirectory = aeronDirectory;
         gateway = new DoorbellRinger(DoorbellAddress.ofGateway(aeronDirectory));
     }
@@ -75,7 +91,23 @@ public final class LocalDriver {
         if (!wasPolled.get()) {
             wasPolled.setRelease(true);
         }
-        return Math.max(0, agent.tryInvoke());
+        return Math.max(0, tryInvoke());
+    }
+
+    /** Like {@link #poll()}, for one of several connections that a client polls in turn. */
+    void poll(final DriverAccess connection) {
+        if (poll() == 0) {
+            idlePoller.setRelease(connection);
+            idlePollNs.setRelease(System.nanoTime());
+        } else {
+            idlePoller.setRelease(null);
+        }
+    }
+
+    /** Returns whether another connection has found no work a moment ago, so that a poll would only repeat that. */
+    boolean wasJustPolledByOther(final DriverAccess connection) {
+        final DriverAccess poller = idlePoller.get();
+        return poller != null && poller != connection && System.nanoTime() - idlePollNs.get() < REPEAT_NS;
     }
 
     /** Makes the driver's thread take over at once. Call it when you stop polling. */
@@ -86,7 +118,37 @@ public final class LocalDriver {
 
     /** Sends what was just published, on the calling thread. Returns false if another thread is running the driver. */
     public boolean tryFlush() {
-        return agent.tryInvoke() != SharedAgent.BUSY;
+        return tryInvoke() != SharedAgent.BUSY;
+    }
+
+    private int tryInvoke() {
+        final int workCount = agent.tryInvoke();
+        if (workCount > 0) {
+            commands.check();
+        }
+        return workCount;
+    }
+
+    /**
+     * Returns the idle strategy for the driver's executor, which parses each UDP channel that a client adds.
+     *
+     * @param wakeConductor called when the executor has a result for the driver's conductor
+     */
+    public IdleStrategy executorIdleStrategy(final Runnable wakeConductor) {
+        final ParkSignal signal = new ParkSignal();
+        final IdleStrategy sleep = new WakeIdleStrategy(signal, 0).sleepAtMost(EXECUTOR_SLEEP_MAX_MS);
+        commands.add(signal);
+        return new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0) {
+                wakeConductor.run();
+            }
+            sleep.idle(workCount);
+        });
+    }
+
+    /** {@return the wake-ups for the driver's commands and events} */
+    public CommandTraffic commands() {
+        return commands;
     }
 
     /** Makes the driver's thread run a duty cycle. */
@@ -139,21 +201,25 @@ public final class LocalDriver {
 
     private void open() {
         doorbell = new Doorbell();
-        idle = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS);
+        idle = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS).allowRest();
         if (!doorbell.listen(DoorbellAddress.ofDriver(aeronDirectory))) {
             idle.sleepAtMost(1);
         }
         addWatcher(doorbell);
+        commands.open(aeronDirectory);
         RUNNING.put(key(aeronDirectory), this);
     }
 
     private void close() {
         RUNNING.remove(key(aeronDirectory), this);
         removeWatcher(doorbell);
-        CloseHelper.quietCloseAll(doorbell, gateway);
+        CloseHelper.quietCloseAll(doorbell, gateway, commands::close);
     }
 
     private void idle(final int workCount) {
+        if (workCount > 0) {
+            commands.check();
+        }
         if (isStandingBy) {
             // The duty cycle that just ran was the poll that must follow arming.
             standBy();
@@ -169,7 +235,7 @@ public final class LocalDriver {
     }
 
     private void standBy() {
-        if (!wasPolled.getAndSet(false) || doorbell.await(STANDBY_MS)) {
+        if (!wasPolled.getAndSet(false) || doorbell.await(standbyMs)) {
             doorbell.disarm();
             isStandingBy = false;
         }

@@ -7,7 +7,6 @@ import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.client.link.JvmFlags;
-import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,11 +84,15 @@ public final class EmbeddedDriver {
                     new ResponseEndpoint(channel, dispatcher, status, concluded, local));
             local.waiters().enable();
         }
+        if (context.sendChannelEndpointSupplier() == null
+                && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
+            context.sendChannelEndpointSupplier(RequestEndpoint::new);
+        }
         return MediaDriver.launch(ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedThreadFactory(
                         local.threadFactory(Objects.requireNonNullElse(context.sharedThreadFactory(), Thread::new)))
                 .sharedIdleStrategy(local.idleStrategy())
-                .asyncExecutorIdleStrategy(WakeIdleStrategy.timerOnly()));
+                .asyncExecutorIdleStrategy(local.executorIdleStrategy(local::wake)));
     }
 }

@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wakeup.DriverAccess;
@@ -57,6 +58,7 @@ public final class GatewayConnection implements AutoCloseable {
         final String aeronDirectory = aeron.context().aeronDirectoryName();
         this.driver = new DriverAccess(aeronDirectory);
         this.ipc = new IpcWakeUps(aeronDirectory);
+        ConductorIdleStrategy.onAdding(aeron);
         driver.wake();
     }
 

@@ -1,13 +1,10 @@
 package io.fencegate.client.link;
 
 import io.aeron.Aeron;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
  * Keeps Aeron's conductor thread from unmapping memory that the client's thread is using.
@@ -29,15 +26,13 @@ final class UnmapGuard {
 
     /** Hooks the two points at which the conductor unmaps: a duty cycle after an image was lost, and its close. */
     Aeron.Context install(final Aeron.Context context) {
-        final IdleStrategy sleep = new SleepingIdleStrategy(context.idleSleepDurationNs());
         return context.clientLock(clientLock)
                 .closeHandler(this::awaitGracePeriod)
                 .unavailableImageHandler(image -> hasLostImage.set(true))
-                .idleStrategy(new WorkCountIdleStrategy(workCount -> {
+                .idleStrategy(new ConductorIdleStrategy(context.idleSleepDurationNs(), () -> {
                     if (hasLostImage.getAndSet(false)) {
                         awaitGracePeriod();
                     }
-                    sleep.idle(workCount);
                 }));
     }
 

@@ -35,25 +35,34 @@ public final class WakingDriver {
      * @return the context
      */
     public static MediaDriver.Context configure(final MediaDriver.Context context, final LocalDriver driver) {
+        final ResponseHandshake handshake = ResponseHandshake.install(context);
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
-                new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver));
-        if (System.getProperty(Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME) == null) {
-            context.asyncExecutorIdleStrategy(WakeIdleStrategy.timerOnly());
-        }
+                new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver, handshake));
         if (context.threadingMode() == ThreadingMode.SHARED) {
+            configureExecutor(context, driver, driver::wake);
             return context.sharedThreadFactory(driver.threadFactory(context.sharedThreadFactory()))
                     .sharedIdleStrategy(driver.idleStrategy());
         }
         if (System.getProperty(Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME) == null) {
             sleepOnDoorbell(context, driver);
+        } else if (System.getProperty(Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME) == null) {
+            context.asyncExecutorIdleStrategy(WakeIdleStrategy.timerOnly());
         }
         return context.sharedNetworkThreadFactory(driver.threadFactory(context.sharedNetworkThreadFactory()))
                 .sharedNetworkIdleStrategy(driver.idleStrategy());
     }
 
+    private static void configureExecutor(
+            final MediaDriver.Context context, final LocalDriver driver, final Runnable wakeConductor) {
+        if (System.getProperty(Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME) == null) {
+            context.asyncExecutorIdleStrategy(driver.executorIdleStrategy(wakeConductor));
+        }
+    }
+
     private static void sleepOnDoorbell(final MediaDriver.Context context, final LocalDriver driver) {
         final ThreadFactory threads = Objects.requireNonNullElse(context.conductorThreadFactory(), Thread::new);
         final Doorbell doorbell = new Doorbell();
+        configureExecutor(context, driver, doorbell::wake);
         context.conductorIdleStrategy(conductorIdleStrategy(doorbell, driver)).conductorThreadFactory(conductor -> {
             doorbell.listen(DoorbellAddress.ofConductor(context.aeronDirectoryName()));
             return threads.newThread(() -> {
@@ -67,8 +76,11 @@ public final class WakingDriver {
     private static IdleStrategy conductorIdleStrategy(final Doorbell doorbell, final LocalDriver driver) {
         final IdleStrategy idle = new WakeIdleStrategy(doorbell, 0).sleepAtMost(CONDUCTOR_SLEEP_MAX_MS);
         return new WorkCountIdleStrategy(workCount -> {
-            if (workCount > 0 && !driver.isPolled()) {
-                driver.wake();
+            if (workCount > 0) {
+                driver.commands().check();
+                if (!driver.isPolled()) {
+                    driver.wake();
+                }
             }
             idle.idle(workCount);
         });

@@ -24,15 +24,18 @@ import org.agrona.concurrent.status.AtomicCounter;
 final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
     private final LocalDriver driver;
+    private final ResponseHandshake handshake;
 
     WakingReceiveEndpoint(
             final UdpChannel channel,
             final DataPacketDispatcher dispatcher,
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context,
-            final LocalDriver driver) {
+            final LocalDriver driver,
+            final ResponseHandshake handshake) {
         super(channel, dispatcher, statusIndicator, context);
         this.driver = driver;
+        this.handshake = handshake;
     }
 
     @Override
@@ -67,6 +70,7 @@ final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
             final InetSocketAddress source,
             final int transportIndex) {
         super.onSetupMessage(header, buffer, length, source, transportIndex);
+        handshake.onSetup(this, header, source);
         if (header.streamId() == GatewayStreams.REQUESTS_ID) {
             // Every session starts with a setup message, so this also reconnects to a restarted gateway.
             driver.gateway().connect();
