@@ -30,8 +30,12 @@ final class EventLoop implements Agent, AutoCloseable {
      */
     private static final long SHORT_SLEEPS_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Requests that come at least this often keep the thread awake, because a wake-up takes longer than a write. */
+    private static final long SPIN_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private final Doorbell doorbell = new Doorbell();
-    private final WakeIdleStrategy sleep = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS);
+    private final WakeIdleStrategy sleep =
+            new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS).allowRest().spinUpTo(SPIN_MAX_NS);
     private final EventLoopAgent agent;
     private final LocalDriver localDriver;
     private final DoorbellRinger driverRinger;
@@ -134,6 +138,9 @@ final class EventLoop implements Agent, AutoCloseable {
     }
 
     private void sleep(final int workCount) {
+        if (isPollingDriver && sleep.isResting()) {
+            pollDriver(false);
+        }
         sleep.sleepAtMost(agent.nowNs() - pollUntilNs < 0 ? 1 : WakeIdleStrategy.SLEEP_MAX_MS)
                 .idle(workCount);
     }

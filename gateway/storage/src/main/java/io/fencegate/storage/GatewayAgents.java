@@ -2,9 +2,11 @@ package io.fencegate.storage;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
+import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
@@ -40,6 +42,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
@@ -73,6 +76,7 @@ public final class GatewayAgents implements AutoCloseable {
     private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
     private final ResourceInquiry inquiry = new ResourceInquiry();
     private final OlderRecords olderRecords = new OlderRecords();
+    private final ParkSignal admissionSignal = new ParkSignal();
     private final GatewayConfig config;
     private final Handover replays;
     private final FailStop failStop;
@@ -130,11 +134,21 @@ public final class GatewayAgents implements AutoCloseable {
         final LoginContext logins = new LoginContext(config.credentials(), counters);
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
         final IdleStrategy idle = config.threading().isWoken()
-                ? WakeIdleStrategy.timerOnly()
+                ? sleepUntilCommand()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
         eventLoopAgent = new EventLoopAgent(
                 config.sessions(), handover, inquiry, olderRecords, counters, clock, SystemEpochClock.INSTANCE);
+    }
+
+    /** Only a media driver in this process can wake the admission agent. */
+    private IdleStrategy sleepUntilCommand() {
+        final WakeIdleStrategy sleep = new WakeIdleStrategy(admissionSignal, 0);
+        LocalDriver.find(config.aeronDirectory()).ifPresent(driver -> {
+            driver.commands().add(admissionSignal);
+            sleep.allowRest();
+        });
+        return sleep;
     }
 
     /** Opens the endpoints, and returns once clients can connect. */
@@ -272,6 +286,8 @@ public final class GatewayAgents implements AutoCloseable {
     /** Stops all agents and disconnects from the media driver. Call it after the event loop has stopped. */
     @Override
     public void close() {
+        LocalDriver.find(config.aeronDirectory())
+                .ifPresent(driver -> driver.commands().remove(admissionSignal));
         CloseHelper.closeAll(this::stopBackground, admissionRunner, aeron, errors);
     }
 
@@ -316,11 +332,21 @@ public final class GatewayAgents implements AutoCloseable {
         final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
         final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
         runOnDemand(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
-        final AgentRunner checkpoints =
-                scheduler.run(checkpointing, loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
+        final AgentRunner checkpoints = scheduler.run(checkpointing, loggingRefusals(sleepLongerIfUnchanged(journal)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));
         backgroundRunners.add(() -> counters.logRefusal(true));
+    }
+
+    private static IdleStrategy sleepLongerIfUnchanged(final Journal journal) {
+        final IdleStrategy active = new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS);
+        final IdleStrategy resting = new SleepingMillisIdleStrategy(WakeIdleStrategy.REST_MAX_MS);
+        final MutableLong seen = new MutableLong();
+        return new WorkCountIdleStrategy(workCount -> {
+            final long position = journal.position();
+            (position == seen.get() ? resting : active).idle(workCount);
+            seen.set(position);
+        });
     }
 
     private IdleStrategy loggingRefusals(final IdleStrategy idle) {
