@@ -1,5 +1,6 @@
 package io.fencegate.cluster.driver;
 
+import io.aeron.CommonContext;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.AdminRequestDecoder;
 import io.aeron.cluster.codecs.ChallengeResponseDecoder;
@@ -55,12 +56,24 @@ final class IngressValidator {
         }
     }
 
+    /** A client on the network must not make the node publish on its own IPC streams. */
+    private boolean isIpc(final int channelOffset) {
+        for (int i = 0; i < CommonContext.IPC_CHANNEL.length(); i++) {
+            if (channelOffset + i >= message.capacity()
+                    || message.getByte(channelOffset + i) != CommonContext.IPC_CHANNEL.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the end of the last variable-length field, 0 for an unchecked message, or -1 for a negative length. */
     private int end(final int templateId) {
         switch (templateId) {
             case SessionConnectRequestDecoder.TEMPLATE_ID:
                 connect.wrapAndApplyHeader(message, 0, header);
-                return connect.skipResponseChannel() < 0
+                return isIpc(connect.limit() + SessionConnectRequestDecoder.responseChannelHeaderLength())
+                                || connect.skipResponseChannel() < 0
                                 || connect.skipEncodedCredentials() < 0
                                 || connect.skipClientInfo() < 0
                         ? INVALID
