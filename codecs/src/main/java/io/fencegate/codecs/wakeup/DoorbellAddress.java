@@ -45,6 +45,11 @@ public record DoorbellAddress(Path directory, String name) {
         return new DoorbellAddress(Path.of(aeronDirectory), "gateway");
     }
 
+    /** Returns the address of the doorbell of a one-node sequencer's consensus thread. */
+    public static DoorbellAddress ofConsensus(final String aeronDirectory) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "consensus");
+    }
+
     /** Returns the address of the doorbell of an IPC client that follows, by the Aeron session ID of its requests. */
     public static DoorbellAddress ofReader(final String aeronDirectory, final int sessionId) {
         return new DoorbellAddress(Path.of(aeronDirectory), "reader-" + Integer.toHexString(sessionId));

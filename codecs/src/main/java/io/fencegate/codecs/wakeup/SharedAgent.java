@@ -19,9 +19,9 @@ import org.agrona.concurrent.IdleStrategy;
  * agent that is starting or closing. An exception from a duty cycle on another thread is rethrown on the agent's
  * thread, for its runner to handle.
  */
-final class SharedAgent {
+public final class SharedAgent {
     /** Returned by {@link #tryInvoke()} if the duty cycle was not run. */
-    static final int BUSY = -1;
+    public static final int BUSY = -1;
 
     private static final long RETRY_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -33,7 +33,7 @@ final class SharedAgent {
      * Wraps the factory for {@link AgentRunner#startOnThread(AgentRunner, ThreadFactory)}, to obtain the runner's
      * agent.
      */
-    ThreadFactory threadFactory(final ThreadFactory threads) {
+    public ThreadFactory threadFactory(final ThreadFactory threads) {
         return runner -> {
             agent = ((AgentRunner) runner).agent();
             return threads.newThread(runner);
@@ -46,7 +46,7 @@ final class SharedAgent {
      * @param idle waits, given the work count of the last duty cycle
      * @return a strategy that frees the agent while it waits
      */
-    IdleStrategy idleStrategy(final IntConsumer idle) {
+    public IdleStrategy idleStrategy(final IntConsumer idle) {
         return new WorkCountIdleStrategy(workCount -> {
             isLocked.setRelease(false);
             try {
@@ -60,8 +60,36 @@ final class SharedAgent {
         });
     }
 
+    /**
+     * Returns a strategy for an Aeron context, which gives one instance to the runner and another to the agent itself.
+     * Each instance finds out at its first use which of the two has it.
+     *
+     * @param idle waits between two duty cycles
+     * @param withinCycle waits inside a duty cycle, on whichever thread runs it
+     */
+    public IdleStrategy idleStrategy(final IntConsumer idle, final IntConsumer withinCycle) {
+        final IdleStrategy betweenCycles = idleStrategy(idle);
+        return new WorkCountIdleStrategy(new IntConsumer() {
+            private IntConsumer chosen;
+
+            @Override
+            public void accept(final int workCount) {
+                if (chosen == null) {
+                    chosen = isCalledByAgent() ? withinCycle : betweenCycles::idle;
+                }
+                chosen.accept(workCount);
+            }
+        });
+    }
+
+    private boolean isCalledByAgent() {
+        final String name = agent.getClass().getName();
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(name)));
+    }
+
     /** Runs one duty cycle on the calling thread if the agent is free. Returns its work count, or {@link #BUSY}. */
-    int tryInvoke() {
+    public int tryInvoke() {
         // An interrupt would close the files and sockets that the agent uses.
         if (Thread.currentThread().isInterrupted() || !tryLock()) {
             return BUSY;

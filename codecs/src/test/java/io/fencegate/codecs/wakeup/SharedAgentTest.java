@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,39 @@ class SharedAgentTest implements Agent {
             assertEquals(SharedAgent.BUSY, shared.tryInvoke());
         }
         assertEquals("planted", handled.join().getMessage());
+    }
+
+    @Test
+    void anAgentThatIdlesInsideItsDutyCycleStaysLocked() {
+        final AtomicInteger pauses = new AtomicInteger();
+        final Supplier<IdleStrategy> strategies =
+                () -> shared.idleStrategy(workCount -> Thread.yield(), workCount -> pauses.incrementAndGet());
+        final PausingAgent agent = new PausingAgent(strategies.get(), new AtomicInteger());
+        try (AgentRunner own = new AgentRunner(strategies.get(), handled::complete, null, agent)) {
+            AgentRunner.startOnThread(own, shared.threadFactory(Thread::new));
+            int borrowed = 0;
+            while (borrowed < 10_000) {
+                borrowed += Math.max(0, shared.tryInvoke());
+            }
+        }
+
+        assertNull(handled.getNow(null));
+        assertEquals(agent.cycles.get(), pauses.get());
+    }
+
+    /** Waits once in each duty cycle. */
+    private record PausingAgent(IdleStrategy idle, AtomicInteger cycles) implements Agent {
+        @Override
+        public int doWork() {
+            idle.idle();
+            cycles.incrementAndGet();
+            return 1;
+        }
+
+        @Override
+        public String roleName() {
+            return "pausing";
+        }
     }
 
     @Override

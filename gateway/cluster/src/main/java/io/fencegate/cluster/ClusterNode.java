@@ -25,6 +25,8 @@ import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -41,6 +43,7 @@ import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -232,7 +235,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
     private void start(final boolean isMembershipConfirmed) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
-        idleStrategies = NodeIdleStrategies.of(config);
+        idleStrategies = NodeIdleStrategies.of(config, hosted);
         final MediaDriver.Context driverContext =
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver")));
         hosted.configure(driverContext);
@@ -241,12 +244,19 @@ public final class ClusterNode implements AutoCloseable {
         hosted.onDriverLaunched(this);
         idleStrategies.adaptTo(hosted);
         maintenance = newMaintenanceAgent();
-        maintenanceRunner =
-                new AgentRunner(new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS), errors, null, maintenance);
+        maintenanceRunner = new AgentRunner(maintenanceIdleStrategy(), errors, null, maintenance);
         if (isMembershipConfirmed) {
             maintenance.onStarted(startConsensus());
         }
         AgentRunner.startOnThread(maintenanceRunner, contexts.threadFactory(ClusterThread.MAINTENANCE));
+    }
+
+    /** A cluster of one that serves has no member to answer. */
+    private IdleStrategy maintenanceIdleStrategy() {
+        final IdleStrategy active = new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS);
+        final IdleStrategy resting = new SleepingMillisIdleStrategy(WakeIdleStrategy.REST_MAX_MS);
+        return new WorkCountIdleStrategy(workCount ->
+                (config.members().size() == 1 && state() == NodeState.READY ? resting : active).idle(workCount));
     }
 
     /** Lets the driver signal the end of the log stream, which it does in its next heartbeat for that stream. */
@@ -269,7 +279,7 @@ public final class ClusterNode implements AutoCloseable {
                             config.storage().fileSyncLevel(),
                             config.maintenance()),
                     aeron,
-                    AeronArchive.connect(contexts.maintenanceArchive(aeron)),
+                    AeronArchive.connect(idleStrategies.archiveClient(contexts.maintenanceArchive(aeron))),
                     contexts.clock(),
                     hosted,
                     new Control(),

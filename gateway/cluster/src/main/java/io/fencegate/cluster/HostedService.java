@@ -50,6 +50,14 @@ public interface HostedService extends ServiceHooks {
         return true;
     }
 
+    /**
+     * Returns whether the consensus thread of a cluster of one may run the service's duty cycle, under the idle policy
+     * {@code WAKE}. The service must then need no particular thread, and get all its work from the log.
+     */
+    default boolean mayShareThread() {
+        return false;
+    }
+
     /** Changes the media driver's context, after the node has filled it in and just before it is launched. */
     default void configure(final MediaDriver.Context context) {
         // The node's settings are complete.

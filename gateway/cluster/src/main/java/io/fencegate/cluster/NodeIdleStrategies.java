@@ -1,6 +1,7 @@
 package io.fencegate.cluster;
 
 import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -17,12 +18,15 @@ import org.agrona.concurrent.IdleStrategy;
  */
 interface NodeIdleStrategies extends AutoCloseable {
     /** Returns the configured policy's implementation, which passes every strategy through the decorator. */
-    static NodeIdleStrategies of(final NodeConfig config) {
+    static NodeIdleStrategies of(final NodeConfig config, final HostedService service) {
         final UnaryOperator<IdleStrategy> decorator = config.threading().idleDecorator();
         final IdlePolicy mode = config.threading().idlePolicy();
-        return mode == IdlePolicy.WAKE && WakingDriver.isSupported()
-                ? new WakingIdleStrategies(config, decorator)
-                : new Polling(() -> decorator.apply(mode.strategies().get()));
+        if (mode != IdlePolicy.WAKE || !WakingDriver.isSupported()) {
+            return new Polling(() -> decorator.apply(mode.strategies().get()));
+        }
+        return config.members().size() == 1 && service.mayShareThread()
+                ? new SingleNodeIdleStrategies(config, decorator)
+                : new WakingIdleStrategies(config, decorator);
     }
 
     MediaDriver.Context driver(MediaDriver.Context context);
@@ -32,6 +36,11 @@ interface NodeIdleStrategies extends AutoCloseable {
     ConsensusModule.Context consensus(ConsensusModule.Context context);
 
     ClusteredServiceContainer.Context service(ClusteredServiceContainer.Context context);
+
+    /** Sets how the maintenance thread waits for the archive. */
+    default AeronArchive.Context archiveClient(final AeronArchive.Context context) {
+        return context;
+    }
 
     /** Reads how the service's thread sleeps and sends. Call it before the consensus module starts. */
     default void adaptTo(final HostedService service) {}

@@ -28,7 +28,7 @@ import org.agrona.concurrent.IdleStrategy;
  * </pre>
  *
  * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The
- * archive always runs on its own thread: Aeron requires that, and a slow disk then delays no heartbeat.
+ * archive always runs on its own thread, so that a slow disk delays no heartbeat.
  */
 final class WakingIdleStrategies implements NodeIdleStrategies {
 
@@ -127,7 +127,7 @@ final class WakingIdleStrategies implements NodeIdleStrategies {
     }
 
     /** The counters are in memory that the Aeron client unmaps when it closes, which happens on this thread. */
-    private static boolean isSteady(final ConsensusModule.Context context) {
+    static boolean isSteady(final ConsensusModule.Context context) {
         return !context.aeron().isClosed()
                 && context.electionStateCounter().get() == ElectionState.CLOSED.code()
                 && context.moduleStateCounter().get() == ConsensusModule.State.ACTIVE.code();

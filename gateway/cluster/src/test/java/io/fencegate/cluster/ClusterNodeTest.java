@@ -27,7 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -36,13 +38,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes in one process, each launched by itself, with a log budget of one segment. */
+/** Three nodes or one in one process, each launched by itself, with a log budget of one segment. */
 class ClusterNodeTest {
     private static final int MEMBERS = 3;
     private static final int SEGMENT = StorageConfig.SEGMENT_LENGTH_MIN;
     private static final int MESSAGE_LENGTH = 1024;
 
-    private final List<MemberAddress> members = IntStream.range(0, MEMBERS)
+    private List<MemberAddress> members = IntStream.range(0, MEMBERS)
             .map(i -> PortFinder.inARow("localhost", 5))
             .mapToObj(port -> new MemberAddress("localhost", port, port + 1, port + 2, port + 3, port + 4))
             .toList();
@@ -144,6 +146,52 @@ class ClusterNodeTest {
         assertFalse(Files.exists(earlier));
     }
 
+    @Test
+    void aClusterOfOneAppliesOnItsConsensusThreadThroughSnapshotsAndARestart() {
+        launchAlone();
+        final Set<String> threads = ConcurrentHashMap.newKeySet();
+        services[0].onMessage = header -> threads.add(Thread.currentThread().getName());
+
+        sendUntilPurged(0, 2L * SEGMENT);
+        assertTrue(threads.contains("gw-0-consensus"), threads::toString);
+        assertEquals(0, nodes[0].errors());
+
+        nodes[0].close();
+        launchAlone();
+        Await.until(() -> services[0].count == sent);
+        assertEquals(List.of(), List.copyOf(stops));
+    }
+
+    @Test
+    void aServiceThatFailsOnTheConsensusThreadStopsTheNode() {
+        launchAlone();
+        final IllegalStateException thrown = new IllegalStateException("broken");
+        services[0].onMessage = header -> {
+            if (Thread.currentThread().getName().equals("gw-0-consensus")) {
+                throw thrown;
+            }
+        };
+
+        try (AeronCluster client = connect(0)) {
+            final UnsafeBuffer message = new UnsafeBuffer(new byte[Long.BYTES]);
+            Await.until(() -> {
+                client.offer(message, 0, Long.BYTES);
+                nodes[0].wakeConsensus();
+                return !stops.isEmpty();
+            });
+        }
+
+        final Stop stop = awaitStop(0);
+        assertEquals(Reason.SERVICE_FAILED, stop.reason());
+        assertSame(thrown, stop.cause());
+    }
+
+    private void launchAlone() {
+        members = members.subList(0, 1);
+        launch(0, new CountingService());
+        Await.until(() -> nodes[0].state() == NodeState.READY);
+    }
+
     /** Returns the leader. */
     private int launchAll() {
         IntStream.range(0, MEMBERS).forEach(i -> launch(i, new CountingService()));
@@ -187,10 +235,7 @@ class ClusterNodeTest {
 
     private void send(final int leader, final int messages) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
-        try (AeronCluster client = AeronCluster.connect(new AeronCluster.Context()
-                .aeronDirectoryName(aeronDirectory(leader).toString())
-                .ingressChannel("aeron:ipc")
-                .egressChannel("aeron:ipc"))) {
+        try (AeronCluster client = connect(leader)) {
             for (int i = 0; i < messages; i++) {
                 Await.until(() -> client.offer(message, 0, MESSAGE_LENGTH) > 0);
                 nodes[leader].wakeConsensus();
@@ -198,6 +243,13 @@ class ClusterNodeTest {
             sent += messages;
             Await.until(() -> services[leader].count == sent);
         }
+    }
+
+    private AeronCluster connect(final int leader) {
+        return AeronCluster.connect(new AeronCluster.Context()
+                .aeronDirectoryName(aeronDirectory(leader).toString())
+                .ingressChannel("aeron:ipc")
+                .egressChannel("aeron:ipc"));
     }
 
     private Stop awaitStop(final int id) {

@@ -35,6 +35,11 @@ final class CountingService implements HostedService, ClusteredService {
     }
 
     @Override
+    public boolean mayShareThread() {
+        return true;
+    }
+
+    @Override
     public void onDriverLaunched(final ClusterNode launched) {
         node = launched;
     }

@@ -39,7 +39,13 @@ record HostedSequencer(SequencerConfig config, ClusteredService service, Sequenc
 
     @Override
     public void configure(final ConsensusModule.Context context) {
-        context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX);
+        context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX)
+                .isIpcIngressAllowed(config.members().size() == 1);
+    }
+
+    @Override
+    public boolean mayShareThread() {
+        return true;
     }
 
     @Override
