@@ -10,6 +10,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.MemberEndpoints;
@@ -83,7 +84,7 @@ public final class Sequencers {
 
         final Path aeronDirectory = SharedMemory.of(configuration).embeddedNodes(directory);
         final List<Path> nodeDirectories = IntStream.range(0, nodes)
-                .mapToObj(node -> aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + node))
+                .mapToObj(node -> nodeDirectory(aeronDirectory, node))
                 .toList();
         SharedMemory.require(nodeDirectories);
         try {
@@ -110,6 +111,26 @@ public final class Sequencers {
         } catch (final IllegalArgumentException invalid) {
             throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + invalid.getMessage());
         }
+    }
+
+    /** Tells the clients of a driver how to reach this process's sequencer over IPC, if it has only one node. */
+    public static void publishIpc(
+            final Configuration configuration, final Path directory, final String endpoints, final String driver) {
+        if (endpoints.contains(",")) {
+            return;
+        }
+        try {
+            SequencerDirectory.publish(
+                    driver,
+                    endpoints,
+                    nodeDirectory(SharedMemory.of(configuration).embeddedNodes(directory), 0));
+        } catch (final IOException unwritable) {
+            ServerLog.writeLater(Level.INFO, "local clients reach the sequencer over UDP: " + unwritable.getMessage());
+        }
+    }
+
+    private static Path nodeDirectory(final Path aeronDirectory, final int node) {
+        return aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + node);
     }
 
     /**

@@ -97,10 +97,10 @@ public final class UpCommand extends ServerCommand {
         // 3. Start the sequencer, unless tokens are external.
         if (keys.isPresent()) {
             final Admission admission = Admissions.ofSequencer(configuration, terminal());
-            endpoints.with(
-                    Settings.CLIENT_SEQUENCER_ENDPOINTS,
-                    Sequencers.launch(
-                            configuration, DataDirectory.sequencer(directory), keys.get()::all, admission, components));
+            final Path state = DataDirectory.sequencer(directory);
+            final String ingress = Sequencers.launch(configuration, state, keys.get()::all, admission, components);
+            Sequencers.publishIpc(configuration, state, ingress, aeronDirectory);
+            endpoints.with(Settings.CLIENT_SEQUENCER_ENDPOINTS, ingress);
             Admissions.report(admission, terminal());
         }
 

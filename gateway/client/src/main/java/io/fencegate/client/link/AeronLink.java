@@ -29,6 +29,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private final String aeronDirectoryName;
     private final long driverTimeoutMs;
     private final ClientThread thread;
+    private final boolean isOwnerDaemon;
     private UnmapGuard guard;
     private long staleHeartbeatMs;
     private long staleSeenNs;
@@ -53,10 +54,24 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
      * use of a publication or subscription.
      */
     public AeronLink(final String aeronDirectoryName, final long driverTimeoutNs, final ClientThread thread) {
+        this(aeronDirectoryName, driverTimeoutNs, thread, Thread.currentThread().isDaemon());
+    }
+
+    private AeronLink(
+            final String aeronDirectoryName,
+            final long driverTimeoutNs,
+            final ClientThread thread,
+            final boolean isOwnerDaemon) {
+        this.isOwnerDaemon = isOwnerDaemon;
         this.thread = thread;
         this.aeronDirectoryName = aeronDirectoryName;
         this.driverTimeoutMs = Math.max(HEARTBEAT_STALE_MS, TimeUnit.NANOSECONDS.toMillis(driverTimeoutNs));
         this.probedNs = System.nanoTime() - PROBE_INTERVAL_NS;
+    }
+
+    /** Returns a new link to another driver, with this one's timeout and thread. */
+    public AeronLink linkTo(final String otherDirectory) {
+        return new AeronLink(otherDirectory, TimeUnit.MILLISECONDS.toNanos(driverTimeoutMs), thread, isOwnerDaemon);
     }
 
     /** Returns a live Aeron client, connecting if needed, or null with the cause in {@link #lastError()}. */
@@ -87,6 +102,8 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
 
     private Thread newConductor(final Runnable runner) {
         final Thread created = new Thread(runner);
+        // A connection reconnects on whichever thread polls it.
+        created.setDaemon(created.isDaemon() || isOwnerDaemon);
         created.setUncaughtExceptionHandler((dead, error) -> {
             lastError = error;
             hasConductorDied = true;

@@ -8,6 +8,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
+import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.RetryTimer;
@@ -42,6 +43,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private final RetryTimer connectTimer;
     private final Backoff backoff;
     private AeronCluster.AsyncConnect connecting;
+    private AeronCluster.AsyncConnect.State connectStep;
     private AeronCluster cluster;
     private DriverAccess driver;
     private Throwable lastError;
@@ -49,6 +51,11 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private long epoch;
     private boolean isConnectTimerRunning;
     private boolean isOfferLost;
+    private boolean isIpc;
+    private boolean hasAttemptFailed;
+
+    /** Null if only UDP is used. */
+    private IpcRoute ipc;
 
     /**
      * Creates an instance that connects at its first poll.
@@ -78,6 +85,11 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         this.adapter = adapter;
     }
 
+    /** Makes connection attempts prefer a route, which the caller closes after this connection. */
+    void prefer(final IpcRoute route) {
+        ipc = route;
+    }
+
     /** Receives responses and sends keep-alives, or connects. Takes the monotonic clock, and returns the work count. */
     public int poll(final long nowNs) {
         try {
@@ -100,7 +112,11 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     private int pollCluster(final long nowNs) {
-        driver.poll();
+        if (isIpc) {
+            ipc.poll();
+        } else {
+            driver.poll();
+        }
         int workCount = cluster.pollEgress();
         if (isOfferLost || cluster.isClosed() || cluster.context().aeron().isClosed()) {
             drop(nowNs);
@@ -117,13 +133,23 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         if (connecting == null) {
             return backoff.mayTry(nowNs) ? startConnect(nowNs) : 0;
         }
+        final AeronCluster.AsyncConnect.State step = connecting.state();
         cluster = connecting.poll();
+        if (step != connectStep) {
+            // The first poll of each step gives the driver something to do.
+            connectStep = step;
+            driver.wake();
+            if (isIpc) {
+                ipc.wake();
+            }
+        }
         if (cluster != null) {
             connecting = null;
             if (!logins.acceptsServer()) {
                 throw new AuthenticationException("the sequencer's server signature is wrong or missing");
             }
             isConnectTimerRunning = false;
+            hasAttemptFailed = false;
             keptAliveNs = nowNs;
             backoff.onSuccess();
             logins.onLetIn();
@@ -149,9 +175,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             connectTimer.start(nowNs);
             isConnectTimerRunning = true;
         }
-        driver = new DriverAccess(live.context().aeronDirectoryName());
-        driver.wake();
-        connecting = AeronCluster.asyncConnect(new AeronCluster.Context()
+        final AeronCluster.Context context = new AeronCluster.Context()
                 .aeron(live)
                 .ownsAeronClient(false)
                 .credentialsSupplier(logins.next())
@@ -161,7 +185,14 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
                 .egressChannel(responseChannel)
-                .egressListener(egress));
+                .egressListener(egress);
+        // After an attempt over IPC has failed, the next one uses UDP.
+        isIpc = ipc != null && !(isIpc && hasAttemptFailed) && ipc.tryUse(context);
+        hasAttemptFailed = true;
+        driver = new DriverAccess(context.aeron().context().aeronDirectoryName());
+        ConductorIdleStrategy.onAdding(context.aeron());
+        connectStep = null;
+        connecting = AeronCluster.asyncConnect(context);
         return 1;
     }
 
@@ -187,11 +218,22 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             return Publication.NOT_CONNECTED;
         }
         final long result = cluster.offer(buffer, offset, length);
-        driver.onPublished();
+        if (isIpc) {
+            ipc.wake();
+        } else {
+            driver.onPublished();
+        }
         if (result == Publication.MAX_POSITION_EXCEEDED) {
             isOfferLost = true;
         }
         return result;
+    }
+
+    /** Sends the offered commands at once, if the media driver is in this process. */
+    void flush() {
+        if (cluster != null && !isIpc) {
+            driver.poll();
+        }
     }
 
     /** Returns the number of sessions and leader changes so far. When it changes, pending commands must be resent. */

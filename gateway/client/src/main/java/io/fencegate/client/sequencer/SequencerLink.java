@@ -19,6 +19,7 @@ import io.fencegate.client.session.lease.SequencerTransport;
 import io.fencegate.core.login.LoginPlace;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Connects a client's {@link LeaseEngine} to the sequencer over Aeron, and turns its failures into exceptions. It
@@ -27,6 +28,10 @@ import java.util.concurrent.TimeUnit;
  * <p>Used on the client's thread.
  */
 public final class SequencerLink implements SequencerTransport, AutoCloseable {
+    /** Any other response channel was chosen by the user, and is used as it is. */
+    private static final Pattern LOOPBACK_EGRESS =
+            Pattern.compile("aeron:udp\\?endpoint=(localhost|127\\.0\\.0\\.1):0");
+
     private final CommandPublisher publisher = new CommandPublisher();
     private final LeaseEngine engine;
     private final Settings settings;
@@ -34,6 +39,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     private final IdentifyPublisher identify;
     private final LoginSupplier logins;
     private final SequencerConnection connection;
+    private final IpcRoute ipc;
     private boolean isStarted;
     private boolean isClosed;
 
@@ -68,6 +74,10 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                 times.newRetryTimer(),
                 times.newBackoff(jitter),
                 new EgressAdapter(engine.session()));
+        this.ipc = new IpcRoute(link, settings.ingressEndpoints());
+        if (LOOPBACK_EGRESS.matcher(settings.egressChannel()).matches()) {
+            connection.prefer(ipc);
+        }
     }
 
     public LeaseEngine engine() {
@@ -92,7 +102,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     /** Sends the commands that are due, and returns the work count. */
     public int flush() {
-        return engine.send(this);
+        final int sent = engine.send(this);
+        if (sent > 0) {
+            connection.flush();
+        }
+        return sent;
     }
 
     /** Returns whether there is a session. Later duty cycles start one if there is none. */
@@ -191,5 +205,6 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     public void close() {
         isClosed = true;
         connection.close();
+        ipc.close();
     }
 }

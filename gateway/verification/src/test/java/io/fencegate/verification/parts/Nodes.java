@@ -55,6 +55,10 @@ public final class Nodes implements AutoCloseable {
         return MemberEndpoints.ingressEndpoints(members);
     }
 
+    public Path aeronDirectory(final int memberId) {
+        return config(memberId).aeronDirectory();
+    }
+
     public void start(final int memberId) {
         nodes[memberId] = SequencerNode.launch(config(memberId), (member, reason, fact, cause) -> stops.add(fact));
     }

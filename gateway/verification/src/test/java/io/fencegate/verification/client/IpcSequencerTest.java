@@ -1,0 +1,106 @@
+package io.fencegate.verification.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.codecs.wakeup.SequencerDirectory;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.testsupport.Await;
+import io.fencegate.verification.parts.Nodes;
+import io.fencegate.verification.parts.SmallParts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients whose media driver names the directory of a sequencer of one node. */
+class IpcSequencerTest {
+    private static final SealKey.Source KEYS = SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"));
+    private static final Duration TTL = Duration.ofHours(1);
+
+    @TempDir
+    private Path directory;
+
+    private Nodes nodes;
+    private MediaDriver driver;
+
+    @BeforeEach
+    void start() {
+        nodes = new Nodes(1, directory.resolve("sequencer"), KEYS);
+        driver = SmallParts.driver(directory.resolve("aeron"));
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(driver, nodes);
+    }
+
+    @Test
+    void leasesNeedNoDatagramAndOutliveARestartOfTheSequencer() throws IOException {
+        publish(nodes.ingressEndpoints(), nodes.aeronDirectory(0));
+        try (FencegateClient holder = connect();
+                FencegateClient other = connect()) {
+            final Grant grant = holder.acquire("orders", TTL, Duration.ZERO).grant();
+            assertEquals(grant.token(), other.describe("orders").token());
+            assertFalse(hasUsedUdp());
+
+            nodes.stopAll();
+            nodes.startAll();
+
+            assertEquals(grant.token(), acquireEventually(holder).token());
+        }
+    }
+
+    @Test
+    void anotherSequencersDirectoryIsIgnored() throws IOException {
+        publish("0=localhost:1", nodes.aeronDirectory(0));
+        try (FencegateClient client = connect()) {
+            client.acquire("orders", TTL, Duration.ZERO);
+            assertTrue(hasUsedUdp());
+        }
+    }
+
+    @Test
+    void aDriverWithoutASequencerIsGivenUpForUdp() throws IOException {
+        publish(nodes.ingressEndpoints(), Path.of(driver.aeronDirectoryName()));
+        try (FencegateClient client = connect()) {
+            acquireEventually(client);
+            assertTrue(hasUsedUdp());
+        }
+    }
+
+    private void publish(final String endpoints, final Path sequencer) throws IOException {
+        SequencerDirectory.publish(driver.aeronDirectoryName(), endpoints, sequencer);
+    }
+
+    private FencegateClient connect() {
+        return FencegateClient.connect(
+                ClientConfig.of(driver.aeronDirectoryName()).withSequencer(nodes.ingressEndpoints()));
+    }
+
+    private boolean hasUsedUdp() {
+        return Path.of(driver.aeronDirectoryName(), "images").toFile().list().length > 0;
+    }
+
+    private static Grant acquireEventually(final FencegateClient client) {
+        return Await.value(
+                () -> {
+                    try {
+                        return client.acquire("orders", TTL, Duration.ZERO).grant();
+                    } catch (final NotReachableException notYet) {
+                        return null;
+                    }
+                },
+                () -> "no lease");
+    }
+}
