@@ -2,12 +2,14 @@ package io.fencegate.client.gateway;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
 import io.fencegate.client.login.Login;
 import io.fencegate.core.grant.Partition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A gateway's address, and the credentials for it. A session uses Aeron's response channels: the client subscribes to
@@ -28,6 +30,10 @@ import java.util.Set;
  */
 public final class GatewayPlace {
     private static final String TERM_LENGTH = "1m";
+    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1]):\\d+");
+
+    /** The driver makes system calls for each datagram, and only the path to another host limits their length. */
+    private static final String LOOPBACK_MTU_LENGTH = "8192";
 
     private final String channel;
     private final String responseChannel;
@@ -157,10 +163,21 @@ public final class GatewayPlace {
         return login;
     }
 
+    /** Whether the user has chosen an MTU, or a length that must not be below it. */
+    private static boolean isSized(final ChannelUri uri) {
+        return System.getProperty(Configuration.MTU_LENGTH_PROP_NAME) != null
+                || uri.containsKey(CommonContext.MTU_LENGTH_PARAM_NAME)
+                || uri.containsKey(CommonContext.PUBLICATION_WINDOW_LENGTH_PARAM_NAME)
+                || uri.containsKey(CommonContext.SOCKET_SNDBUF_PARAM_NAME);
+    }
+
     String requestChannel(final long responsesRegistrationId) {
         final ChannelUri uri = ChannelUri.parse(channel);
         if (uri.get(CommonContext.TERM_LENGTH_PARAM_NAME) == null) {
             uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, TERM_LENGTH);
+        }
+        if (!isIpc && !isSized(uri) && LOOPBACK.matcher(endpoint()).matches()) {
+            uri.put(CommonContext.MTU_LENGTH_PARAM_NAME, LOOPBACK_MTU_LENGTH);
         }
         uri.put(CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME, Long.toString(responsesRegistrationId));
         return uri.toString();
