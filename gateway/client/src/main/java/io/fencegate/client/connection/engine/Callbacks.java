@@ -1,7 +1,5 @@
 package io.fencegate.client.connection.engine;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
@@ -10,13 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs user code away from the event loop. Thread-safe.
- *
- * <p>Completions start in order on one worker. If one blocks, another worker takes over the queue, so a continuation
- * may wait for a later future.
  */
 public final class Callbacks {
-    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-
     private final Executor pool = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -24,10 +17,8 @@ public final class Callbacks {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             task -> daemon("fencegate-callback", task));
-    private final Queue<Runnable> completions = new ArrayDeque<>();
+    private final OrderedCallbacks completions = new OrderedCallbacks(pool);
     private final ConcurrentCallbacks concurrent;
-    private Object worker;
-    private long startedNs;
 
     /** {@code awaitMutex} returns once the loop's mutex has been free. */
     Callbacks(final Runnable awaitMutex) {
@@ -85,40 +76,13 @@ public final class Callbacks {
                 0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> daemon("fencegate-callback", task));
     }
 
-    synchronized void executeInOrder(final Runnable completion) {
-        completions.add(completion);
-        if (worker == null) {
-            startWorker();
-        }
+    void executeInOrder(final Runnable completion) {
+        completions.execute(completion);
     }
 
     /** Replaces a blocked worker, and returns whether callbacks or completions are waiting. */
-    synchronized boolean supervise() {
-        if (!completions.isEmpty() && System.nanoTime() - startedNs > STALL_NS) {
-            startWorker();
-        }
-        return concurrent.supervise() || !completions.isEmpty();
-    }
-
-    private void startWorker() {
-        final Object self = new Object();
-        worker = self;
-        startedNs = System.nanoTime();
-        pool.execute(() -> {
-            for (Runnable next = take(self); next != null; next = take(self)) {
-                runGuarded(next);
-            }
-        });
-    }
-
-    private synchronized Runnable take(final Object self) {
-        if (worker != self) {
-            return null;
-        }
-        startedNs = System.nanoTime();
-        if (completions.isEmpty()) {
-            worker = null;
-        }
-        return completions.poll();
+    boolean supervise() {
+        final boolean hasCompletions = completions.supervise();
+        return concurrent.supervise() || hasCompletions;
     }
 }

@@ -1,0 +1,98 @@
+package io.fencegate.client.connection.engine;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Starts callbacks in order on one worker. If one blocks, another worker takes over the queue, so a continuation may
+ * wait for a later future. Thread-safe.
+ */
+final class OrderedCallbacks {
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** After this many in a row the worker pauses and looks again, which costs less than being started again. */
+    private static final int BURST_MIN = 32;
+
+    private static final long BURST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
+
+    private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
+    private final AtomicLong startedCount = new AtomicLong();
+    private final Executor pool;
+    private volatile Object worker;
+    private long supervisedCount;
+    private long progressNs;
+
+    OrderedCallbacks(final Executor pool) {
+        this.pool = pool;
+    }
+
+    void execute(final Runnable callback) {
+        pending.add(callback);
+        if (worker == null) {
+            startIfNone();
+        }
+    }
+
+    /** Replaces a blocked worker, and returns whether callbacks are waiting. */
+    boolean supervise() {
+        if (pending.isEmpty()) {
+            return false;
+        }
+        replaceIfStalled();
+        return true;
+    }
+
+    private synchronized void replaceIfStalled() {
+        final long count = startedCount.get();
+        if (count != supervisedCount) {
+            supervisedCount = count;
+            progressNs = System.nanoTime();
+        } else if (System.nanoTime() - progressNs > STALL_NS) {
+            startWorker();
+        }
+    }
+
+    private synchronized void startIfNone() {
+        if (worker == null) {
+            startWorker();
+        }
+    }
+
+    private void startWorker() {
+        final Object self = new Object();
+        worker = self;
+        progressNs = System.nanoTime();
+        pool.execute(() -> work(self));
+    }
+
+    private void work(final Object self) {
+        int inARow = 0;
+        while (worker == self) {
+            final Runnable next = pending.poll();
+            if (next != null) {
+                startedCount.setRelease(startedCount.getPlain() + 1);
+                inARow++;
+                Callbacks.runGuarded(next);
+            } else if (inARow >= BURST_MIN) {
+                inARow = 0;
+                LockSupport.parkNanos(BURST_PAUSE_NS);
+            } else {
+                stopUnlessPending(self);
+            }
+        }
+    }
+
+    /** Either this finds a new callback, or its producer finds that there is no worker. */
+    private synchronized void stopUnlessPending(final Object self) {
+        if (worker == self) {
+            worker = null;
+            if (!pending.isEmpty()) {
+                worker = self;
+            }
+        }
+    }
+}
