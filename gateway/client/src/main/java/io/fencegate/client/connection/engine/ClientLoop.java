@@ -4,25 +4,18 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.writer.WindowPool;
-import io.fencegate.codecs.idle.ResponseIdleStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,23 +31,16 @@ public final class ClientLoop {
     public static final String CLOSED = "the connection was closed";
     static final String DAMAGED = "the JVM ran out of memory";
 
-    /** The longest that a caller polls for its own result. */
-    static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
     /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
     private static final int COMMAND_WINDOW = 128;
 
+    private static final int LOCK_YIELDS_MAX = 32;
     private static final int BACKLOG_POLLS_MAX = 32;
     private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     private final ReentrantLock mutex = new ReentrantLock();
 
-    /** A polling caller borrows one. In a ThreadLocal, it would pin the class loader to the application's threads. */
-    private final Queue<IdleStrategy> idleStrategies = new ManyToManyConcurrentArrayQueue<>(2 * POLLERS_MAX);
-
-    private final Semaphore pollers = new Semaphore(POLLERS_MAX);
     private final Supplier<Boolean> cycle = this::cycle;
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks(this::awaitMutex);
@@ -63,6 +49,7 @@ public final class ClientLoop {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
     private final LoopIdle idle = new LoopIdle(thread);
+    private final CallerPolling callers = new CallerPolling(this, idle, this::cycleForCaller);
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
@@ -71,6 +58,7 @@ public final class ClientLoop {
     private FencegateClient replacement;
     private volatile boolean isDamaged;
     private volatile boolean isReconnecting;
+    private boolean hadProgress;
     private long cycledNs = System.nanoTime();
     private volatile boolean isClosed;
     private volatile Throwable failure;
@@ -191,7 +179,7 @@ public final class ClientLoop {
 
     /** Passing the arguments lets the action capture nothing, so that the call does not allocate. */
     <A, B, T> T locked(final A first, final B second, final BiFunction<A, B, T> action) {
-        mutex.lock();
+        lock();
         try {
             return action.apply(first, second);
         } catch (final Error error) {
@@ -203,7 +191,7 @@ public final class ClientLoop {
 
     /** Changes guarded state and wakes the loop to act on it. */
     void update(final Runnable change) {
-        mutex.lock();
+        lock();
         try {
             change.run();
         } catch (final Error error) {
@@ -212,6 +200,17 @@ public final class ClientLoop {
             mutex.unlock();
         }
         wake();
+    }
+
+    /** The mutex is held for microseconds, which is less than it costs to sleep and be woken. */
+    private void lock() {
+        for (int yields = 0; !mutex.tryLock(); yields++) {
+            if (yields == LOCK_YIELDS_MAX) {
+                mutex.lock();
+                return;
+            }
+            Thread.yield();
+        }
     }
 
     private void awaitMutex() {
@@ -239,52 +238,23 @@ public final class ClientLoop {
         return idle;
     }
 
-    /** Polls for a result on the caller's thread. If it is slow, or enough threads poll already, the caller sleeps. */
-    <T> T drive(final CompletableFuture<T> result, final LockWriter writer) {
-        idle.onCallerPolled();
-        if (!pollBriefly(writer, result, CompletableFuture::isDone, DRIVE_MAX_NS)) {
-            wake();
-        }
-        return Futures.join(result);
+    CallerPolling callers() {
+        return callers;
     }
 
-    /**
-     * Polls on the caller's thread, unless enough threads do so already.
-     *
-     * @param isDone tested without the mutex
-     * @return whether the subject is done
-     */
-    <T> boolean pollBriefly(final Polled source, final T subject, final Predicate<T> isDone, final long maxNs) {
-        if (Thread.currentThread().isInterrupted() || !pollers.tryAcquire()) {
-            return isDone.test(subject);
-        }
-        try {
-            final IdleStrategy waiting =
-                    Objects.requireNonNullElseGet(idleStrategies.poll(), ResponseIdleStrategy::new);
-            waiting.reset();
-            final long startNs = System.nanoTime();
-            for (long nowNs = startNs; nowNs - startNs < maxNs; nowNs = System.nanoTime()) {
-                tryPoll(source, nowNs);
-                if (isDone.test(subject)) {
-                    break;
-                }
-                waiting.idle(0);
-            }
-            idleStrategies.offer(waiting);
-        } finally {
-            pollers.release();
-        }
-        return isDone.test(subject);
-    }
-
-    private void tryPoll(final Polled source, final long nowNs) {
+    /** Polls a source on a caller's thread if the mutex is free, or runs a whole duty cycle if one is due. */
+    void tryPoll(final Polled source, final long nowNs) {
         if (mutex.tryLock()) {
             try {
-                if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {
-                    cycle();
+                if (nowNs - cycledNs > CYCLE_DUE_NS) {
+                    cycleForCaller();
                 } else {
                     source.poll();
                 }
+            } catch (final StackOverflowError overflow) {
+                // A caller may have had little stack left, and the client may be half updated.
+                isDamaged = true;
+                throw overflow;
             } catch (final Error error) {
                 throw noteError(error);
             } finally {
@@ -356,6 +326,16 @@ public final class ClientLoop {
         isDamaged = false;
     }
 
+    /** The client's poll comes first in a cycle, so one more sends what the tasks have just started. */
+    private void cycleForCaller() {
+        if (!isClosed && !isDamaged) {
+            cycle();
+            if (hadProgress) {
+                cycle();
+            }
+        }
+    }
+
     private boolean cycle() {
         if (isDamaged) {
             return false;
@@ -368,11 +348,12 @@ public final class ClientLoop {
             hasProgress |= tasks.get(i).work(cycledNs);
             isResting &= tasks.get(i).isResting();
         }
+        hadProgress = hasProgress;
         idle.setResting(isResting);
         tasks.removeIf(Task::isDone);
         callbacks.supervise();
         // A caller that polls for itself should not have to share its core with this loop.
-        if (pollers.availablePermits() < POLLERS_MAX) {
+        if (callers.isAnyPolling()) {
             return false;
         }
         if (hasProgress || workCount > 0 && client.hasBacklog()) {

@@ -95,8 +95,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     }
 
     private Step pollAcquire(final long nowNs) {
-        if (!waiter.mayWait && lease.queuePosition() > 0) {
-            waiter.complete(null);
+        if (lease.queuePosition() > 0) {
+            waiter.isQueued = true;
+            if (!waiter.mayWait) {
+                waiter.complete(null);
+            }
         }
         if (lease.isBackPressured()) {
             failIfTryIsOverdue(nowNs);

@@ -67,6 +67,9 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             }
             displace();
         }
+        if (isOwned() || firstWaiter() != null) {
+            waiter.isQueued = true;
+        }
         if (firstWaiter() == null) {
             first = waiter;
         } else {
@@ -194,6 +197,11 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             run();
         }
         return next;
+    }
+
+    /** Whether the tenure has steps left that its own thread does not drive. */
+    boolean isUnattended() {
+        return !isResting() && (tenure == null || tenure.waiter.caller == null || tenure.waiter.isAsleep);
     }
 
     boolean isResting() {

@@ -51,12 +51,12 @@ public final class LockTable implements Task {
     }
 
     public Tenure acquireUninterruptibly(final LockRequest request) {
-        return outcomeOf(enqueue(request, true));
+        return outcomeOf(enqueue(request, Long.MAX_VALUE));
     }
 
     /** Returns null if the lock is taken. */
     public Tenure tryAcquire(final LockRequest request) {
-        return outcomeOf(enqueue(request, false));
+        return outcomeOf(enqueue(request, 0));
     }
 
     /** Returns null if the time runs out. */
@@ -64,9 +64,9 @@ public final class LockTable implements Task {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        final Waiter waiter = enqueue(request, waitNs > 0);
+        final Waiter waiter = enqueue(request, waitNs);
         try {
-            if (!await(waiter, waitNs)) {
+            if (!await(waiter, Math.max(waitNs, 0) - (System.nanoTime() - waiter.createdNs))) {
                 updateIfWaiting(waiter, LockSlot::stopWaiting);
                 if (!await(waiter, GRACE_NS)) {
                     updateIfWaiting(waiter, LockSlot::giveUp);
@@ -182,14 +182,18 @@ public final class LockTable implements Task {
         return loop.locked(slots::size);
     }
 
-    private Waiter enqueue(final LockRequest request, final boolean mayWait) {
-        final Waiter waiter = new Waiter(request, mayWait, Thread.currentThread());
+    private Waiter enqueue(final LockRequest request, final long waitNs) {
+        final Waiter waiter = new Waiter(request, waitNs > 0, Thread.currentThread());
         try {
             loop.locked(this, waiter, LockTable::addToSlot);
-            loop.wake();
-        } catch (final OutOfMemoryError full) {
+            loop.callers().cycleUntil(waiter, Waiter::isDoneOrQueued, waitNs > 0 ? waitNs : Long.MAX_VALUE);
+            if (!waiter.isDone()) {
+                waiter.isAsleep = true;
+                loop.wake();
+            }
+        } catch (final RuntimeException | Error failure) {
             abandon(waiter);
-            throw full;
+            throw failure;
         }
         return waiter;
     }
@@ -245,6 +249,9 @@ public final class LockTable implements Task {
             return false;
         }
         final boolean hasProgress = slot.work(nowNs);
+        if (hasProgress && slot.isUnattended()) {
+            loop.callers().onWorkForOthers();
+        }
         if (slot.isResting() != slot.wasResting) {
             slot.wasResting = !slot.wasResting;
             activeCount += slot.wasResting ? -1 : 1;

@@ -47,6 +47,9 @@ public final class LockWriter implements Polled {
     private static final int UNCOMPLETED_MAX = 4 * WRITES_MAX;
     private static final long PAUSE_MIN_NS = TimeUnit.MICROSECONDS.toNanos(20);
     private static final long PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(400);
+    private static final long BURST_POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final int BURST_WRITES_MIN = 8;
     private static final int PAUSE_DIVISOR = 8;
     private static final String STOPPED = "the gateway no longer accepts its writes";
 
@@ -63,6 +66,12 @@ public final class LockWriter implements Polled {
 
     /** How many of the window's oldest writes have been reported as timed out. */
     private int timedOut;
+
+    private long polledNs;
+    private int offersSincePoll;
+
+    /** Whether the last offer met back pressure. */
+    private boolean mustPoll;
 
     private boolean hasGap;
     private boolean isStopReported;
@@ -138,13 +147,13 @@ public final class LockWriter implements Polled {
     }
 
     private <T> T call(final Object content, final Function<Receipt, T> result) {
-        return loop.drive(offer(new Write<>(content, result, null)), this);
+        return loop.callers().await(offer(new Write<>(content, result, null)), this);
     }
 
     private <T> CompletableFuture<T> start(final Object content, final Function<Receipt, T> result) {
-        final CompletableFuture<T> future = offer(new Write<>(content, result, new CompletableFuture<>())).future;
-        loop.wake();
-        return future;
+        final Write<T> write = offer(new Write<>(content, result, new CompletableFuture<>()));
+        loop.idle().onWrite(write.offeredNs);
+        return write.future;
     }
 
     /** Returns the longest record of a batch, in bytes. */
@@ -224,6 +233,7 @@ public final class LockWriter implements Polled {
         final CompletableFuture<?> future = lastFuture;
         final Write<?> last = loop.locked(this, writer -> writer.hasPending() ? writer.newest() : null);
         if (last != null) {
+            loop.callers().cycleUntil(last, Long.MAX_VALUE);
             last.exceptionally(failure -> null).join();
         }
         // Not join(), which could run the application's continuations or wait for them.
@@ -234,20 +244,28 @@ public final class LockWriter implements Polled {
     }
 
     private <T> Write<T> offer(final Write<T> write) {
-        final long startNs = System.nanoTime();
-        while (!loop.locked(this, write, LockWriter::tryOffer)) {
-            checkTime(startNs);
-            pause(startNs);
+        if (loop.locked(this, write, LockWriter::tryOffer)) {
+            return write;
         }
+        final long startNs = System.nanoTime();
+        do {
+            checkTime(startNs);
+            if (System.nanoTime() - startNs < YIELD_NS) {
+                Thread.yield();
+            } else {
+                pause(startNs);
+            }
+        } while (!loop.locked(this, write, LockWriter::tryOffer));
         return write;
     }
 
     /** Returns false on back pressure. */
     private boolean tryOffer(final Write<?> write) {
-        // An offer after an unseen refusal would reuse its sequence.
+        final long nowNs = System.nanoTime();
         if (session.window().size() > 0) {
-            poll();
+            pollBeforeOffer(write.future != null, nowNs);
         }
+        mustPoll = true;
         tenure.checkHeld();
         if (write.content instanceof Batch batch && batch.flags() != RecordFlags.NONE) {
             throwUnreported();
@@ -275,7 +293,9 @@ public final class LockWriter implements Polled {
             return false;
         }
         write.content = write.content instanceof Request ? write.content : null;
-        write.offeredNs = System.nanoTime();
+        write.offeredNs = nowNs;
+        mustPoll = false;
+        offersSincePoll++;
         session.window().attach(write);
         if (write.future != null) {
             uncompleted.incrementAndGet();
@@ -283,6 +303,21 @@ public final class LockWriter implements Polled {
         }
         tenure.wake();
         return true;
+    }
+
+    /** In a burst, the writes between two polls share their datagrams. */
+    private void pollBeforeOffer(final boolean isAsync, final long nowNs) {
+        if (!isAsync || mustPoll || nowNs - polledNs >= BURST_POLL_INTERVAL_NS) {
+            poll();
+            polledNs = System.nanoTime();
+            if (isAsync && (mustPoll || offersSincePoll >= BURST_WRITES_MIN)) {
+                loop.idle().onBurst(polledNs);
+            }
+            offersSincePoll = 0;
+        } else if (!isClosed() && !loop.isDamaged()) {
+            // An offer after an unreported refusal would reuse its sequence.
+            reportOutcomes();
+        }
     }
 
     private long send(final Object content) {

@@ -18,6 +18,9 @@ final class LoopIdle {
 
     private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long SIGNAL_SLEEP_MIN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long BURST_GAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long STANDBY_MIN_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long STANDBY_MAX_NS = TimeUnit.MICROSECONDS.toNanos(500);
     private static final int SLEEP_DIVISOR = 8;
 
     private final Thread thread;
@@ -30,6 +33,10 @@ final class LoopIdle {
     /** The signal that was armed before the last duty cycle, or null. */
     private volatile FetchSignal armed;
 
+    private volatile long burstPolledNs = activeNs - BURST_GAP_NS;
+    private volatile long burstStartNs = burstPolledNs;
+    private volatile boolean isStandingBy;
+    private volatile boolean isRestingNow;
     private volatile boolean hasCallerPolled;
     private volatile boolean isFollowerPolling;
 
@@ -40,6 +47,14 @@ final class LoopIdle {
     /** Sets whether nobody waits for the loop, so that it may sleep longer. */
     void setResting(final boolean isResting) {
         sleepMaxNs = isResting ? REST_MAX_NS : SLEEP_MAX_NS;
+    }
+
+    /** Ends a long sleep if a caller's duty cycles have started something, such as a lease with a short TTL. */
+    void onCallerLeft() {
+        if (isRestingNow && sleepMaxNs == SLEEP_MAX_NS) {
+            isRestingNow = false;
+            interruptSleep();
+        }
     }
 
     void setSignal(final FetchSignal fetchSignal) {
@@ -62,9 +77,26 @@ final class LoopIdle {
         isFollowerPolling = isPolling;
     }
 
+    /** A caller that writes in a burst polls for itself. The loop stays out of its way, and takes over when it stops. */
+    void onBurst(final long nowNs) {
+        if (nowNs - burstPolledNs >= BURST_GAP_NS) {
+            burstStartNs = nowNs;
+        }
+        burstPolledNs = nowNs;
+    }
+
+    /** Has the loop send an asynchronous write and receive its response, unless it is on standby for a burst. */
+    void onWrite(final long nowNs) {
+        if (!isStandingBy) {
+            activeNs = nowNs;
+            interruptSleep();
+        }
+    }
+
     /** Ends a sleep, and keeps the next ones short. */
     void wake() {
         activeNs = System.nanoTime();
+        burstStartNs = activeNs;
         interruptSleep();
     }
 
@@ -79,8 +111,15 @@ final class LoopIdle {
     void idle(final boolean hasWorked) {
         // An interrupt from the host would turn every sleep into a spin.
         Thread.interrupted();
-        final long quietNs = System.nanoTime() - activeNs;
+        final long nowNs = System.nanoTime();
+        final long quietNs = nowNs - activeNs;
+        if (standBy(nowNs)) {
+            return;
+        }
+        // Set first, so that either this thread sees a caller's shorter limit or the caller sees this.
+        isRestingNow = true;
         final long sleepNs = Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs);
+        isRestingNow = sleepNs > SLEEP_MAX_NS;
         final FetchSignal current = signal;
         if (current != null && sleepNs >= SIGNAL_SLEEP_MIN_NS && !isFollowerPolling) {
             sleepOn(current, hasWorked, sleepNs);
@@ -92,6 +131,24 @@ final class LoopIdle {
         } else {
             LockSupport.parkNanos(sleepNs);
         }
+    }
+
+    /** Sleeps in proportion to the length of a burst, so that a short one is not delayed. False if there is none. */
+    private boolean standBy(final long nowNs) {
+        final long sleepNs = Math.min((burstPolledNs - burstStartNs) / SLEEP_DIVISOR, STANDBY_MAX_NS);
+        if (sleepNs >= STANDBY_MIN_NS && nowNs - burstPolledNs < BURST_GAP_NS) {
+            disarm();
+            isStandingBy = true;
+            LockSupport.parkNanos(sleepNs);
+            return true;
+        }
+        if (!isStandingBy) {
+            return false;
+        }
+        // The duty cycle that follows finds the writes that did not wake this thread.
+        isStandingBy = false;
+        activeNs = nowNs;
+        return true;
     }
 
     /** A duty cycle must come between arming and sleeping, so the first call only arms. */

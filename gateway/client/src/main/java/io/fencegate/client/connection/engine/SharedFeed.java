@@ -76,7 +76,7 @@ public final class SharedFeed implements RecordFeed {
 
     @Override
     public RecordQueue take() {
-        if (!pollBriefly(ClientLoop.DRIVE_MAX_NS) || Thread.currentThread().isInterrupted()) {
+        if (!pollBriefly(CallerPolling.POLL_MAX_NS) || Thread.currentThread().isInterrupted()) {
             await(this::isReady);
         }
         return poll();
@@ -89,7 +89,7 @@ public final class SharedFeed implements RecordFeed {
         }
         isPolled = true;
         try {
-            return loop.pollBriefly(connection, this, feed -> feed.hasNews, maxNs);
+            return loop.callers().pollBriefly(connection, this, feed -> feed.hasNews, maxNs);
         } finally {
             isPolled = false;
         }

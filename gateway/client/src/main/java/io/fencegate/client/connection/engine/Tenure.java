@@ -192,11 +192,13 @@ public abstract class Tenure {
     /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
     public void release(final Holds.Hold hold) {
         final boolean mustWait = loop.locked(this, hold, Tenure::drop);
-        loop.wake();
-        if (mustWait) {
+        if (!mustWait) {
+            loop.wake();
+        } else {
             if (writes != null) {
                 writes.awaitPending();
             }
+            loop.callers().cycleUntil(released, Long.MAX_VALUE);
             if (!Futures.await(released, loop.timeoutNs())) {
                 loop.log()
                         .warn(

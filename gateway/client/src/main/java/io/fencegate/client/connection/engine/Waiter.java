@@ -24,6 +24,12 @@ final class Waiter extends CompletableFuture<Tenure> {
     /** Set before a null result that is due to an unreachable server, and not to another holder. */
     NotReachableException outage;
 
+    /** Whether it waits behind another holder, local or not. Any thread may read it. */
+    volatile boolean isQueued;
+
+    /** Whether its caller has stopped polling before the result. Any thread may read it. */
+    volatile boolean isAsleep;
+
     private long floorSeen;
 
     Waiter(final LockRequest request, final boolean mayWait, final Thread caller) {
@@ -31,6 +37,11 @@ final class Waiter extends CompletableFuture<Tenure> {
         this.request = request;
         this.isTry = !mayWait;
         this.mayWait = mayWait;
+    }
+
+    /** Whether polling for the result is of no more use, because it is there or depends on another holder. */
+    boolean isDoneOrQueued() {
+        return isQueued || isDone();
     }
 
     /** Returns the thread that will own the lock, or null if the lock is not reentrant. */
