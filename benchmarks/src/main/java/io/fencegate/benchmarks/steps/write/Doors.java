@@ -4,6 +4,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.AppendedPosition;
@@ -75,8 +76,10 @@ final class Doors {
 
     /** The journal as the law appends to it; also its progress. */
     static Recorder journalRecorder(final Journal journal) throws Throwable {
-        final MethodType type = MethodType.methodType(void.class, Journal.class, AppendedPosition.class);
-        return (Recorder) LINE.findConstructor(line("JournalRecorder"), type).invoke(journal, new AppendedPosition());
+        final MethodType type =
+                MethodType.methodType(void.class, Journal.class, AppendedPosition.class, TokenCeiling.class);
+        return (Recorder) LINE.findConstructor(line("JournalRecorder"), type)
+                .invoke(journal, new AppendedPosition(), TokenCeiling.none());
     }
 
     /** What encodes answers, for one client. */
