@@ -83,14 +83,17 @@ final class SingleNodeIdleStrategies implements NodeIdleStrategies {
 
     @Override
     public ConsensusModule.Context consensus(final ConsensusModule.Context context) {
-        consensusSignal.listen(DoorbellAddress.ofConsensus(context.aeronDirectoryName()));
+        // Without a doorbell, as with a very long path, IPC clients cannot wake this thread.
+        final boolean canBeRung = consensusSignal.listen(DoorbellAddress.ofConsensus(context.aeronDirectoryName()));
+        final long sleepMaxMs = canBeRung ? WakeIdleStrategy.SLEEP_MAX_MS : 1;
         final WakeIdleStrategy idle = new WakeIdleStrategy(consensusSignal, WakeIdleStrategy.SPIN_NS).allowRest();
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
             if (WakingIdleStrategies.isSteady(context)) {
+                final long committedBefore = commitPosition;
                 final int total = workCount + runOthers(context, workCount);
-                // A resting node's work comes from its timers, and is no reason to expect more.
-                if (total == 0 || !idle.isResting()) {
-                    idle.sleepAtMost(WakeIdleStrategy.SLEEP_MAX_MS).idle(total);
+                // Timers that log nothing are no reason for a resting node to expect more work.
+                if (total == 0 || !idle.isResting() || commitPosition != committedBefore) {
+                    idle.sleepAtMost(sleepMaxMs).idle(total);
                 }
             } else {
                 wakeOthers();
