@@ -59,9 +59,9 @@ final class IpcRoute implements AutoCloseable {
         return true;
     }
 
-    /** Closes the Aeron client if its driver is gone or has been replaced. */
-    void poll() {
-        link.poll();
+    /** Closes the Aeron client, and returns false, if its driver is gone or has been replaced. */
+    boolean checkDriver() {
+        return link.poll() == 0;
     }
 
     /** Wakes the sequencer, after a command was published. */

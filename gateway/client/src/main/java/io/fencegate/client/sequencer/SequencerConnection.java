@@ -34,6 +34,9 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     /** Leases, waits and watches outlive a session, so reconnecting is better than a long wait for a new leader. */
     private static final long NEW_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
+    /** After 10 s the sequencer's driver gives a silent client's counters to others, and a poll would write to one. */
+    private static final long IPC_PAUSE_MAX_NS = TimeUnit.SECONDS.toNanos(8);
+
     private final Supplier<Aeron> aeron;
     private final String ingressEndpoints;
     private final EgressChannel egressChannel;
@@ -112,10 +115,11 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     private int pollCluster(final long nowNs) {
-        if (isIpc) {
-            ipc.poll();
-        } else {
+        if (!isIpc) {
             driver.poll();
+        } else if (!ipc.checkDriver() || nowNs - keptAliveNs > IPC_PAUSE_MAX_NS) {
+            drop(nowNs);
+            return 1;
         }
         int workCount = cluster.pollEgress();
         if (isOfferLost || cluster.isClosed() || cluster.context().aeron().isClosed()) {
@@ -125,6 +129,9 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         if (nowNs - keptAliveNs > KEEP_ALIVE_INTERVAL_NS && cluster.sendKeepAlive()) {
             keptAliveNs = nowNs;
             workCount++;
+            if (isIpc) {
+                ipc.wake();
+            }
         }
         return workCount;
     }
