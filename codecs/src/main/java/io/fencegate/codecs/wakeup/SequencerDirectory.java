@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
@@ -22,7 +23,9 @@ public final class SequencerDirectory {
     public static void publish(final String aeronDirectory, final String endpoints, final Path sequencerDirectory)
             throws IOException {
         final Path temporary = Path.of(aeronDirectory, FILE + ".new");
-        Files.write(temporary, List.of(endpoints, sequencerDirectory.toString()));
+        // A group that shares the directory may have left a link under this name.
+        Files.deleteIfExists(temporary);
+        Files.write(temporary, List.of(endpoints, sequencerDirectory.toString()), StandardOpenOption.CREATE_NEW);
         Files.move(temporary, temporary.resolveSibling(FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -15,6 +15,7 @@ import io.fencegate.testsupport.Await;
 import io.fencegate.verification.parts.Nodes;
 import io.fencegate.verification.parts.SmallParts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.agrona.CloseHelper;
@@ -77,6 +78,16 @@ class IpcSequencerTest {
             acquireEventually(client);
             assertTrue(hasUsedUdp());
         }
+    }
+
+    @Test
+    void publishingFollowsNoLink() throws IOException {
+        final Path key = Files.writeString(directory.resolve("key"), "secret");
+        Files.createSymbolicLink(Path.of(driver.aeronDirectoryName(), "sequencer.dir.new"), key);
+
+        publish(nodes.ingressEndpoints(), nodes.aeronDirectory(0));
+
+        assertEquals("secret", Files.readString(key));
     }
 
     private void publish(final String endpoints, final Path sequencer) throws IOException {
