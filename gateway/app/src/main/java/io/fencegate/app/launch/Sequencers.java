@@ -113,7 +113,7 @@ public final class Sequencers {
         }
     }
 
-    /** Tells the clients of a driver how to reach this process's sequencer over IPC, if it has only one node. */
+    /** Publishes the IPC address of this process's sequencer to a driver's clients, if it has only one node. */
     public static void publishIpc(
             final Configuration configuration, final Path directory, final String endpoints, final String driver) {
         if (endpoints.contains(",")) {

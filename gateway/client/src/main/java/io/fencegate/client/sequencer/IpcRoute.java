@@ -11,7 +11,7 @@ import org.agrona.CloseHelper;
 
 /**
  * The way over shared memory to the one-node sequencer of a local {@code fencegate up}. It uses a second Aeron client,
- * on the sequencer's own media driver. Each connection attempt looks for it anew.
+ * on the sequencer's own media driver. Each connection attempt looks for it again.
  *
  * <p>Used on the client's thread.
  */

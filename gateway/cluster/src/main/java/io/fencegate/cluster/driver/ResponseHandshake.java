@@ -62,7 +62,7 @@ final class ResponseHandshake {
         }
     }
 
-    /** Tells a client the session ID of its responses. Only the counters link a publication to the client's image. */
+    /** Sends a client the session ID of its responses. Only the counters link a publication to the client's image. */
     private void announce(final NetworkPublication responses, final CountersReader counters) {
         final int id = counters.findByTypeIdAndRegistrationId(
                 AeronCounters.DRIVER_RECEIVER_HWM_TYPE_ID, responses.responseCorrelationId());
