@@ -11,13 +11,10 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.codecs.wakeup.SharedAgent;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
@@ -30,36 +27,30 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>The driver, the archive and the service keep their own threads. Those work during the start and during snapshots,
  * when the components wait for each other.
  */
-final class SingleNodeIdleStrategies implements NodeIdleStrategies {
+final class SingleNodeIdleStrategies extends ConsensusPollingStrategies {
     /** No client waits for the timers of the archive and the service. */
     private static final long STANDBY_MS = 200;
 
-    private final Doorbell consensusSignal = new Doorbell();
     private final ParkSignal archiveSignal = new ParkSignal();
     private final ParkSignal replayerSignal = new ParkSignal();
     private final Stage recorder = new Stage();
     private final Stage service = new Stage();
-    private final LocalDriver driver;
-    private final UnaryOperator<IdleStrategy> decorator;
 
     // Used by the consensus thread only.
     private long commitPosition;
     private boolean hasSkippedDriver;
 
     SingleNodeIdleStrategies(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
-        this.decorator = decorator;
-        driver = new LocalDriver(config.storage().aeronDirectory().toString(), WakeIdleStrategy.REST_MAX_MS);
-        driver.addWatcher(consensusSignal);
+        super(config, decorator, WakeIdleStrategy.REST_MAX_MS);
     }
 
     @Override
     public MediaDriver.Context driver(final MediaDriver.Context context) {
-        WakingDriver.configure(context, driver);
         if (System.getProperty(Configuration.TIMER_INTERVAL_PROP_NAME) == null) {
             // No election waits for the driver's timer.
             context.timerIntervalNs(Configuration.DEFAULT_TIMER_INTERVAL_NS);
         }
-        return context.sharedIdleStrategy(decorator.apply(context.sharedIdleStrategy()));
+        return super.driver(context);
     }
 
     /** The archive's conductor must stay on one thread, so only its recorder is shared. */
@@ -88,7 +79,7 @@ final class SingleNodeIdleStrategies implements NodeIdleStrategies {
         final long sleepMaxMs = canBeRung ? WakeIdleStrategy.SLEEP_MAX_MS : 1;
         final WakeIdleStrategy idle = new WakeIdleStrategy(consensusSignal, WakeIdleStrategy.SPIN_NS).allowRest();
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
-            if (WakingIdleStrategies.isSteady(context)) {
+            if (isSteady(context)) {
                 final long committedBefore = commitPosition;
                 final int total = workCount + runOthers(context, workCount);
                 // Timers that log nothing are no reason for a resting node to expect more work.
@@ -125,32 +116,12 @@ final class SingleNodeIdleStrategies implements NodeIdleStrategies {
                 .idleStrategySupplier(service::newIdleStrategy);
     }
 
-    @Override
-    public void wakeConsensus() {
-        consensusSignal.wake();
-    }
-
-    @Override
-    public void wakeDriver() {
-        consensusSignal.wake();
-        if (!driver.isPolled()) {
-            driver.wake();
-        }
-    }
-
-    @Override
-    public void close() {
-        driver.removeWatcher(consensusSignal);
-        driver.handBack();
-        consensusSignal.close();
-    }
-
     private int runOthers(final ConsensusModule.Context context, final int consensusWork) {
         consensusSignal.watchSockets(true);
         final long committed = context.commitPositionCounter().get();
         final int applied = service.run(committed != commitPosition);
         commitPosition = committed;
-        // Responses do not wait for the next entries to be recorded, and those not for a poll of the sockets.
+        // Responses are sent before new entries are recorded. Those are committed before the next poll of the sockets.
         final int sent = applied > 0 ? driver.poll() : 0;
         final int recorded = recorder.run(consensusWork > 0);
         hasSkippedDriver = applied == 0 && recorded > 0 && !hasSkippedDriver;

@@ -2,19 +2,14 @@ package io.fencegate.cluster;
 
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
-import io.fencegate.codecs.wakeup.Doorbell;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -30,7 +25,7 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The
  * archive always runs on its own thread, so that a slow disk delays no heartbeat.
  */
-final class WakingIdleStrategies implements NodeIdleStrategies {
+final class WakingIdleStrategies extends ConsensusPollingStrategies {
 
     /**
      * No client waits for a follower's service, so it is woken only for more than this many bytes, and applies fewer
@@ -39,9 +34,6 @@ final class WakingIdleStrategies implements NodeIdleStrategies {
     private static final long FOLLOWER_LAG_MAX = 16 * 1024;
 
     private final ParkSignal archiveSignal = new ParkSignal();
-    private final Doorbell consensusSignal = new Doorbell();
-    private final LocalDriver driver;
-    private final UnaryOperator<IdleStrategy> decorator;
 
     /** Set before the consensus and service threads start. */
     private WakeSignal serviceSignal;
@@ -52,15 +44,7 @@ final class WakingIdleStrategies implements NodeIdleStrategies {
     private long commitPositionSignalled;
 
     WakingIdleStrategies(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
-        this.decorator = decorator;
-        driver = new LocalDriver(config.storage().aeronDirectory().toString());
-        driver.addWatcher(consensusSignal);
-    }
-
-    @Override
-    public MediaDriver.Context driver(final MediaDriver.Context context) {
-        WakingDriver.configure(context, driver);
-        return context.sharedIdleStrategy(decorator.apply(context.sharedIdleStrategy()));
+        super(config, decorator, WakeIdleStrategy.SLEEP_MAX_MS);
     }
 
     @Override
@@ -108,31 +92,6 @@ final class WakingIdleStrategies implements NodeIdleStrategies {
         doesServiceRunDriver = service.runsDriver();
     }
 
-    @Override
-    public void wakeConsensus() {
-        consensusSignal.wake();
-    }
-
-    @Override
-    public void wakeDriver() {
-        consensusSignal.wake();
-        wakeDriverIfUnpolled();
-    }
-
-    @Override
-    public void close() {
-        driver.removeWatcher(consensusSignal);
-        driver.handBack();
-        consensusSignal.close();
-    }
-
-    /** The counters are in memory that the Aeron client unmaps when it closes, which happens on this thread. */
-    static boolean isSteady(final ConsensusModule.Context context) {
-        return !context.aeron().isClosed()
-                && context.electionStateCounter().get() == ElectionState.CLOSED.code()
-                && context.moduleStateCounter().get() == ConsensusModule.State.ACTIVE.code();
-    }
-
     private int runOthers(final ConsensusModule.Context context, final int consensusWork) {
 
         consensusSignal.watchSockets(true);
@@ -158,11 +117,5 @@ final class WakingIdleStrategies implements NodeIdleStrategies {
         driver.handBack();
         archiveSignal.wake();
         serviceSignal.wake();
-    }
-
-    private void wakeDriverIfUnpolled() {
-        if (!driver.isPolled()) {
-            driver.wake();
-        }
     }
 }
