@@ -80,6 +80,11 @@ public final class Callbacks {
         completions.execute(completion);
     }
 
+    /** Returns the queue behind {@link #executeInOrder}. */
+    OrderedCallbacks completions() {
+        return completions;
+    }
+
     /** Replaces a blocked worker, and returns whether callbacks or completions are waiting. */
     boolean supervise() {
         final boolean hasCompletions = completions.supervise();

@@ -439,6 +439,7 @@ public final class LockWriter implements Polled {
             // Last, so that a full heap cannot leave a caller without a result.
             window.remove();
         }
+        loop.callbacks().completions().start();
         if (session.life().state() == WriterState.STOPPED && !isStopReported) {
             tenure.lose(STOPPED, stopCause());
             isStopReported = true;
@@ -470,6 +471,7 @@ public final class LockWriter implements Polled {
             complete(write, null, failure);
         }
         timedOut++;
+        loop.callbacks().completions().start();
     }
 
     private FencegateException unansweredOldest() {
@@ -488,7 +490,7 @@ public final class LockWriter implements Polled {
         if (write.future != null) {
             unreported = unreported == null ? failure : unreported;
             hasGap |= failure instanceof RefusedException;
-            loop.callbacks().executeInOrder(() -> {
+            loop.callbacks().completions().add(() -> {
                 uncompleted.decrementAndGet();
                 settle(write.future, result, failure);
             });

@@ -31,8 +31,18 @@ final class OrderedCallbacks {
     }
 
     void execute(final Runnable callback) {
+        add(callback);
+        start();
+    }
+
+    /** Queues one of several callbacks. A worker that started now would take the caller's core for each of them. */
+    void add(final Runnable callback) {
         pending.add(callback);
-        if (worker == null) {
+    }
+
+    /** Starts the queued callbacks. */
+    void start() {
+        if (worker == null && !pending.isEmpty()) {
             startIfNone();
         }
     }
