@@ -39,12 +39,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -68,6 +70,9 @@ public final class GatewayAgents implements AutoCloseable {
 
     /** How long the replay agent keeps its core after it has sent records, because more are likely to follow. */
     private static final long READER_SPIN_NS = 250_000L;
+
+    /** A member's writes are too slow to use up the megabytes of prepared pages during a pause of this length. */
+    private static final long MEMBER_SEGMENT_PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** How long closing the gateway waits for a checkpoint in progress. */
     private static final int CHECKPOINT_CLOSE_TIMEOUT_MS = 1000;
@@ -164,7 +169,7 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     /**
-     * Starts the agents that need the journal.
+     * Starts the agents that need the journal, for a member of a replicated gateway.
      *
      * @param journal the journal, open for appends
      * @param appended the position to sync, at {@link Durability#DISK}
@@ -172,21 +177,25 @@ public final class GatewayAgents implements AutoCloseable {
      */
     public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         startSync(SyncAgent.ofFences(journal.fenceLog()));
-        startOthers(journal, appended, bounds);
+        // Without the backoff, each member's segment agent would wake up about once for every blocking write.
+        final long pauseMinNs = TimeUnit.MILLISECONDS.toNanos(SegmentAgent.IDLE_MS);
+        startOthers(journal, appended, bounds, new BackoffIdleStrategy(0, 0, pauseMinNs, MEMBER_SEGMENT_PAUSE_MAX_NS));
     }
 
     /** Starts a single gateway's agents. Returns the token ceiling for its event loop. */
     TokenCeiling startSingle(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
+        final IdleStrategy segmentIdle = new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS);
         final CeilingFile file = mayUseCeiling() ? tryCreateCeiling(journal) : null;
         if (file == null) {
-            startBackground(journal, appended, bounds);
+            startSync(SyncAgent.ofFences(journal.fenceLog()));
+            startOthers(journal, appended, bounds, segmentIdle);
             return TokenCeiling.none();
         }
         final int headroom = config.journal().ceilingHeadroom();
         final CeilingAgent agent = new CeilingAgent(journal.fenceLog(), file, headroom, clock);
         runOnDemand(agent, agent::hasWork, config.threading().sync().get());
         ceilingAgent = agent;
-        startOthers(journal, appended, bounds);
+        startOthers(journal, appended, bounds, segmentIdle);
         return agent.ceiling();
     }
 
@@ -219,9 +228,13 @@ public final class GatewayAgents implements AutoCloseable {
         }
     }
 
-    private void startOthers(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
+    private void startOthers(
+            final Journal journal,
+            final AppendedPosition appended,
+            final ReplayBounds bounds,
+            final IdleStrategy segmentIdle) {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
-        startJournalAgents(journal, appended);
+        startJournalAgents(journal, appended, segmentIdle);
         startKeys();
 
         startReplays(journal, bounds);
@@ -323,12 +336,13 @@ public final class GatewayAgents implements AutoCloseable {
         }
     }
 
-    private void startJournalAgents(final Journal journal, final AppendedPosition appended) {
+    private void startJournalAgents(
+            final Journal journal, final AppendedPosition appended, final IdleStrategy segmentIdle) {
         if (config.durability() == Durability.DISK) {
             startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
         }
         final SegmentAgent segments = new SegmentAgent(journal, counters, clock);
-        runOnDemand(segments, segments::hasWork, new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS));
+        runOnDemand(segments, segments::hasWork, segmentIdle);
         final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
         final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
         runOnDemand(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
