@@ -55,6 +55,11 @@ public record DoorbellAddress(Path directory, String name) {
         return new DoorbellAddress(Path.of(aeronDirectory), "reader-" + Integer.toHexString(sessionId));
     }
 
+    /** Returns the address of the doorbell of an IPC client that waits for a lease, by the stream ID of its responses. */
+    public static DoorbellAddress ofWaiter(final String aeronDirectory, final int streamId) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "waiter-" + Integer.toHexString(streamId));
+    }
+
     /** Removes the files, as far as that is possible. */
     public void delete() {
         CloseHelper.quietClose(() -> Files.deleteIfExists(socketFile()));

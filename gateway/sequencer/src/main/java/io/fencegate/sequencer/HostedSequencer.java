@@ -26,6 +26,7 @@ record HostedSequencer(SequencerConfig config, ClusteredService service, Sequenc
         final SequencerService service =
                 new SequencerService(config.bootstrapConfig(), config.leases().keyFile(), counters, mirror);
         service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
+        service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
         return new HostedSequencer(config, service, counters);
     }
 

@@ -1,12 +1,15 @@
 package io.fencegate.client.fetch;
 
 import io.aeron.Aeron;
+import io.aeron.Image;
 import io.aeron.logbuffer.Header;
 import io.fencegate.client.gateway.GatewayConnection;
 import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -30,7 +33,7 @@ final class FetchConnection implements AutoCloseable {
     private final ListResourcesEncoder list = new ListResourcesEncoder();
     private final GatewayConnection streams;
     private final FetchAdapter adapter;
-    private final FetchSignal signal;
+    private final ResponseSignal signal;
     private boolean hasFollowed;
     private boolean isAttached;
     private int bodyLength;
@@ -40,7 +43,7 @@ final class FetchConnection implements AutoCloseable {
             final Aeron aeron,
             final GatewayPlace gateway,
             final FetchAdapter.Listener listener,
-            final FetchSignal signal) {
+            final ResponseSignal signal) {
         this.signal = signal;
         adapter = new FetchAdapter(listener);
         streams = GatewayConnection.ofReplay(aeron, gateway, this::onMessage, this::lose);
@@ -81,7 +84,7 @@ final class FetchConnection implements AutoCloseable {
     void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
         if (!hasFollowed && cursor.waitMs() > 0) {
             hasFollowed = true;
-            isAttached = signal.tryAttach(streams);
+            isAttached = tryAttachSignal();
         }
         bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
@@ -124,9 +127,19 @@ final class FetchConnection implements AutoCloseable {
         return streams.logsIn(refusal);
     }
 
-    /** Returns whether a response ends a sleep on the signal. */
+    private boolean tryAttachSignal() {
+        final String directory = streams.aeronDirectory();
+        if (streams.isIpc()) {
+            return signal.tryAttachIpc(
+                    DoorbellAddress.ofReader(directory, streams.requests().sessionId()));
+        }
+        final Image responses = streams.responseImage();
+        return responses != null && signal.tryAttachUdp(streams, directory, responses.sessionId());
+    }
+
+    /** Returns whether a response ends a sleep on the signal. A gateway may not get to the doorbell. */
     boolean isSignalled() {
-        return isAttached && signal.isWokenBy(streams);
+        return isAttached && (!streams.isIpc() || signal.hasRinger());
     }
 
     /** The first reason is kept. */

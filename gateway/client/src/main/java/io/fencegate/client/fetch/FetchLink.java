@@ -7,6 +7,7 @@ import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.gateway.LeaderFinder;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
@@ -47,7 +48,7 @@ public final class FetchLink implements AutoCloseable {
     private final Responses listener = new Responses();
     private final Supplier<Aeron> driver;
     private final ClientThread thread;
-    private final FetchSignal signal;
+    private final ResponseSignal signal;
     private final GatewayPlace gateway;
     private final Backoff backoff;
     private final RetryTimer timeout;
@@ -76,7 +77,7 @@ public final class FetchLink implements AutoCloseable {
             final GatewayLink.Settings settings,
             final Supplier<Aeron> driver,
             final ClientThread thread,
-            final FetchSignal signal) {
+            final ResponseSignal signal) {
         final CallTimes times = settings.times();
         this.driver = driver;
         this.thread = thread;

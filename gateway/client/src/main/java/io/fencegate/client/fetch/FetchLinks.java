@@ -4,13 +4,14 @@ import io.aeron.Aeron;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.core.grant.Partition;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /** A client's fetch links, one for each partition. Used on the client's thread. */
 public final class FetchLinks implements AutoCloseable {
-    private final FetchSignal signal = new FetchSignal();
+    private final ResponseSignal signal = new ResponseSignal();
     private final FetchLink[] links;
     private final ClientThread thread;
 
@@ -64,7 +65,7 @@ public final class FetchLinks implements AutoCloseable {
     }
 
     /** Returns the signal for a thread that sleeps while {@link #isSignalled()}. */
-    public FetchSignal signal() {
+    public ResponseSignal signal() {
         return signal;
     }
 

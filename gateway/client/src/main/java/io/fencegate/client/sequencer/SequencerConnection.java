@@ -9,6 +9,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.fencegate.client.link.ConductorIdleStrategy;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.RetryTimer;
@@ -37,12 +38,16 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     /** After 10 s the sequencer's driver gives a silent client's counters to others, and a poll would write to one. */
     private static final long IPC_PAUSE_MAX_NS = TimeUnit.SECONDS.toNanos(8);
 
+    /** After this many failures over IPC, an attempt uses UDP. The first may only have been slow on a busy host. */
+    private static final int IPC_ATTEMPTS_MAX = 2;
+
     private final Supplier<Aeron> aeron;
     private final String ingressEndpoints;
     private final EgressChannel egressChannel;
     private final LoginSupplier logins;
     private final EgressAdapter adapter;
     private final Egress egress = new Egress();
+    private final GrantWakeUp grants = new GrantWakeUp();
     private final RetryTimer connectTimer;
     private final Backoff backoff;
     private AeronCluster.AsyncConnect connecting;
@@ -52,10 +57,12 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private Throwable lastError;
     private long keptAliveNs;
     private long epoch;
+    private int egressSessionId;
     private boolean isConnectTimerRunning;
     private boolean isOfferLost;
     private boolean isIpc;
-    private boolean hasAttemptFailed;
+    private boolean hasResponse;
+    private int ipcAttempts;
 
     /** Null if only UDP is used. */
     private IpcRoute ipc;
@@ -156,7 +163,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
                 throw new AuthenticationException("the sequencer's server signature is wrong or missing");
             }
             isConnectTimerRunning = false;
-            hasAttemptFailed = false;
+            ipcAttempts = 0;
             keptAliveNs = nowNs;
             backoff.onSuccess();
             logins.onLetIn();
@@ -193,9 +200,8 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
                 .ingressEndpoints(ingressEndpoints)
                 .egressChannel(responseChannel)
                 .egressListener(egress);
-        // After an attempt over IPC has failed, the next one uses UDP.
-        isIpc = ipc != null && !(isIpc && hasAttemptFailed) && ipc.tryUse(context);
-        hasAttemptFailed = true;
+        isIpc = ipc != null && ipcAttempts < IPC_ATTEMPTS_MAX && ipc.tryUse(context);
+        ipcAttempts = isIpc ? ipcAttempts + 1 : 0;
         driver = new DriverAccess(context.aeron().context().aeronDirectoryName());
         ConductorIdleStrategy.onAdding(context.aeron());
         connectStep = null;
@@ -205,6 +211,8 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
 
     private void newEpoch() {
         epoch++;
+        hasResponse = false;
+        grants.detach();
         adapter.onNewEpoch();
     }
 
@@ -243,6 +251,16 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         }
     }
 
+    /** Returns a signal that the grant of a queued acquire triggers, or null if there is none. */
+    ResponseSignal grantSignal() {
+        return cluster == null || !hasResponse ? null : grants.attach(cluster, isIpc, egressSessionId);
+    }
+
+    /** Frees the signal, after the last {@link #close()}. */
+    void closeSignal() {
+        grants.close();
+    }
+
     /** Returns the number of sessions and leader changes so far. When it changes, pending commands must be resent. */
     public long epoch() {
         return epoch;
@@ -260,7 +278,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(connecting, cluster, driver);
+        CloseHelper.quietCloseAll(grants::detach, connecting, cluster, driver);
         driver = null;
         connecting = null;
         cluster = null;
@@ -277,6 +295,8 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
                 final int offset,
                 final int length,
                 final Header header) {
+            egressSessionId = header.sessionId();
+            hasResponse = true;
             adapter.onMessage(buffer, offset, length);
         }
 

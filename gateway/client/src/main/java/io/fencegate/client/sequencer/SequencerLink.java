@@ -6,6 +6,7 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.CallTimes;
@@ -115,6 +116,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         return connection.isConnected();
     }
 
+    /** Returns a signal that the grant of a queued acquire triggers, or null if the client has to poll for it. */
+    public ResponseSignal grantSignal() {
+        return connection.grantSignal();
+    }
+
     /** Tries once to cancel an acquire that may be queued. If that is lost, the wait runs out by itself. */
     public void cancelOnce(final LeaseCommand acquire) {
         if (acquire != null && acquire.mayBeQueued() && connection.isConnected()) {
@@ -205,6 +211,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     public void close() {
         isClosed = true;
         connection.close();
+        connection.closeSignal();
         ipc.close();
     }
 }

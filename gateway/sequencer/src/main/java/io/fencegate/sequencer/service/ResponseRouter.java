@@ -28,6 +28,7 @@ final class ResponseRouter implements LeaseResponseSink {
     private final SequencerCounters counters;
     private Cluster cluster;
     private Consumer<String> notices = notice -> {};
+    private WaiterListener waiters = WaiterListener.NONE;
     private ClientSession commandSession;
     private long commandClientId;
 
@@ -92,6 +93,9 @@ final class ResponseRouter implements LeaseResponseSink {
         final ClientSession session = sessionOf(clientId);
         counters.onSent(
                 egress.onGranted(session, clientId, requestId, token, ttlMs, remainingMs, name, offset, length));
+        if (session != null && session != commandSession) {
+            waiters.onGrantedFromQueue(session);
+        }
     }
 
     @Override
@@ -200,6 +204,10 @@ final class ResponseRouter implements LeaseResponseSink {
         return commandSession != null && clientId == commandClientId
                 ? commandSession
                 : cluster.getClientSession(routes.sessionOf(clientId));
+    }
+
+    void waiters(final WaiterListener listener) {
+        waiters = listener;
     }
 
     void notices(final Consumer<String> listener) {

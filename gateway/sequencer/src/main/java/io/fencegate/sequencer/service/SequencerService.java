@@ -66,6 +66,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private Cluster cluster;
     private boolean isLeader;
     private Consumer<String> notices = notice -> {};
+    private WaiterListener waiters = WaiterListener.NONE;
     private SealKeyState restoredKeys = SealKeyState.NONE;
     private boolean restoredBootstrapped;
     private long restoredDigest;
@@ -190,6 +191,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         labels.remove(session.id());
         table.endSession(session.id());
         counters.onSessionClosed();
+        waiters.onSessionClosed(session);
     }
 
     @Override
@@ -261,7 +263,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onTerminate(final Cluster terminatedCluster) {
-        // The service holds no resources.
+        waiters.onTerminate();
     }
 
     /**
@@ -323,6 +325,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     private LeaseMachineState state() {
         return new LeaseMachineState(clock, tokens, table);
+    }
+
+    /** Sets the listener for grants from a queue. Call it before the service starts. */
+    public void waiters(final WaiterListener listener) {
+        waiters = listener;
+        responses.waiters(listener);
     }
 
     /**

@@ -9,7 +9,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LogReader;
-import io.fencegate.client.fetch.FetchSignal;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
@@ -53,7 +53,7 @@ class FetchSignalTest {
         final LogReader reader = client.follow(name, 0);
         Await.until(
                 () -> reader.poll(record -> {}, 1) == 0 && client.fetchLinks().isSignalled());
-        final FetchSignal signal = client.fetchLinks().signal();
+        final ResponseSignal signal = client.fetchLinks().signal();
         try (HeldLock held = gate.lock(name).acquire()) {
             for (int i = 0; i < RECORDS; i++) {
                 signal.arm();

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.lease.PendingLease;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
@@ -18,6 +21,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +93,47 @@ class IpcSequencerTest {
         publish(nodes.ingressEndpoints(), nodes.aeronDirectory(0));
 
         assertEquals("secret", Files.readString(key));
+    }
+
+    @Test
+    void theSequencerWakesAWaiterOverIpc() throws IOException {
+        publish(nodes.ingressEndpoints(), nodes.aeronDirectory(0));
+        try (FencegateClient waiter = connect()) {
+            waitAsleep(waiter);
+            assertEquals(2, doorbellFiles().size());
+        }
+        assertEquals(List.of(), doorbellFiles());
+    }
+
+    @Test
+    void aDatagramWakesAWaiterOverUdp() {
+        try (MediaDriver own = EmbeddedDriver.launch();
+                FencegateClient waiter = FencegateClient.connect(
+                        ClientConfig.of(own.aeronDirectoryName()).withSequencer(nodes.ingressEndpoints()))) {
+            waitAsleep(waiter);
+        }
+    }
+
+    /** The sleep outlasts the test's timeout, so a missing wake-up fails it. */
+    private void waitAsleep(final FencegateClient waiter) {
+        try (FencegateClient holder = connect()) {
+            final Grant grant = holder.acquire("orders", TTL, Duration.ZERO).grant();
+            final PendingLease pending = waiter.offerAcquire("orders", TTL, TTL);
+            Await.until(() -> waiter.poll() == 0 && pending.place() == 1);
+            final ResponseSignal signal = waiter.leaseCalls().link().grantSignal();
+
+            signal.arm();
+            holder.release(grant);
+
+            // Attaching ends one sleep early.
+            assertTrue(signal.await(TTL.toMillis()) || signal.await(TTL.toMillis()));
+            Await.until(() -> waiter.poll() == 0 && pending.isDone());
+            assertTrue(pending.lease().grant().token() > grant.token());
+        }
+    }
+
+    private List<String> doorbellFiles() {
+        return Arrays.asList(nodes.aeronDirectory(0).toFile().list((parent, name) -> name.startsWith("waiter-")));
     }
 
     private void publish(final String endpoints, final Path sequencer) throws IOException {

@@ -344,12 +344,16 @@ public final class ClientLoop {
         cycledNs = System.nanoTime();
         boolean hasProgress = false;
         boolean isResting = true;
+        boolean awaitsOnlyGrants = true;
         for (int i = 0; i < tasks.size(); i++) {
             hasProgress |= tasks.get(i).work(cycledNs);
             isResting &= tasks.get(i).isResting();
+            awaitsOnlyGrants &= tasks.get(i).awaitsOnlyGrants();
         }
         hadProgress = hasProgress;
         idle.setResting(isResting);
+        final boolean isQueued = awaitsOnlyGrants && !isResting && source.hasSequencer() && !isReconnecting;
+        idle.setGrantSignal(isQueued ? sequencer().grantSignal() : null);
         tasks.removeIf(Task::isDone);
         callbacks.supervise();
         // A caller that polls for itself should not have to share its core with this loop.

@@ -312,6 +312,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         return step == Step.HELD && !isWriting() && waiter.request.ttl().toSeconds() >= 1;
     }
 
+    /** Whether it waits in the sequencer's queue, and for nothing else. */
+    boolean isQueued() {
+        return step == Step.ACQUIRING && lease.isQueued() && !waiter.isDone();
+    }
+
     @Override
     String awaitedServer() {
         return step == Step.OPENING && !isOpen() ? "gateway" : "sequencer";

@@ -31,6 +31,9 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     /** What {@link #isResting()} returned last. It belongs to the table. */
     boolean wasResting = true;
 
+    /** The same for {@link #isQueued()}. */
+    boolean wasQueued;
+
     LockSlot(final ClientLoop loop, final String name, final LockTable table) {
         this.loop = loop;
         this.name = name;
@@ -206,6 +209,11 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
 
     boolean isResting() {
         return isDone || tenure != null && tenure.isResting();
+    }
+
+    /** Whether the tenure waits in the sequencer's queue. */
+    boolean isQueued() {
+        return !isDone && tenure instanceof LeaseTenure leased && leased.isQueued();
     }
 
     boolean isDone() {

@@ -40,6 +40,7 @@ public final class LockTable implements Task {
     private long sweptNs = System.nanoTime();
     private int unfinishedCount;
     private int activeCount;
+    private int queuedCount;
 
     /** {@code service} grants the locks, or is null if the sequencer does. */
     public LockTable(final ClientLoop loop, final LockService service) {
@@ -189,7 +190,7 @@ public final class LockTable implements Task {
             loop.callers().cycleUntil(waiter, Waiter::isDoneOrQueued, waitNs > 0 ? waitNs : Long.MAX_VALUE);
             if (!waiter.isDone()) {
                 waiter.isAsleep = true;
-                loop.wake();
+                loop.idle().onCallerAsleep();
             }
         } catch (final RuntimeException | Error failure) {
             abandon(waiter);
@@ -248,13 +249,18 @@ public final class LockTable implements Task {
         if (slot.isDone()) {
             return false;
         }
-        final boolean hasProgress = slot.work(nowNs);
+        // A lease from the queue is renewed first, and the loop must not sleep through that response.
+        final boolean hasProgress = slot.work(nowNs) || slot.wasQueued && !slot.isQueued();
         if (hasProgress && slot.isUnattended()) {
             loop.callers().onWorkForOthers();
         }
         if (slot.isResting() != slot.wasResting) {
             slot.wasResting = !slot.wasResting;
             activeCount += slot.wasResting ? -1 : 1;
+        }
+        if (slot.isQueued() != slot.wasQueued) {
+            slot.wasQueued = !slot.wasQueued;
+            queuedCount += slot.wasQueued ? 1 : -1;
         }
         if (slot.isDone()) {
             unfinishedCount--;
@@ -266,6 +272,11 @@ public final class LockTable implements Task {
     @Override
     public boolean isResting() {
         return activeCount == 0;
+    }
+
+    @Override
+    public boolean awaitsOnlyGrants() {
+        return activeCount == queuedCount && !scheduler.hasReady();
     }
 
     @Override
@@ -299,6 +310,8 @@ public final class LockTable implements Task {
         sweepOrder.addAll(unfinished);
         unfinishedCount = unfinished.size();
         activeCount = (int) unfinished.stream().filter(slot -> !slot.wasResting).count();
+        queuedCount = (int) unfinished.stream().filter(slot -> slot.wasQueued).count();
+        loop.idle().setGrantSignal(null);
         unfinished.forEach(slot -> slot.onClientGone(reason));
     }
 

@@ -1,12 +1,13 @@
 package io.fencegate.client.connection.engine;
 
-import io.fencegate.client.fetch.FetchSignal;
+import io.fencegate.client.link.ResponseSignal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * How a connection's background thread waits between duty cycles. It sleeps in proportion to the time since the last
- * activity, because most responses wake nobody. Those to follows do, so they do not count as activity.
+ * activity, because most responses wake nobody. Those to follows do, so they do not count as activity. So does the
+ * grant of a queued acquire, and a loop that waits for nothing else sleeps at once.
  *
  * <p>One thread idles; any thread may call the other methods.
  */
@@ -28,10 +29,13 @@ final class LoopIdle {
     private volatile long sleepMaxNs = SLEEP_MAX_NS;
 
     /** Null unless responses to follows trigger it. */
-    private volatile FetchSignal signal;
+    private volatile ResponseSignal signal;
+
+    /** Null unless the loop waits only for grants, and they trigger it. */
+    private volatile ResponseSignal grantSignal;
 
     /** The signal that was armed before the last duty cycle, or null. */
-    private volatile FetchSignal armed;
+    private volatile ResponseSignal armed;
 
     private volatile long burstPolledNs = activeNs - BURST_GAP_NS;
     private volatile long burstStartNs = burstPolledNs;
@@ -57,8 +61,14 @@ final class LoopIdle {
         }
     }
 
-    void setSignal(final FetchSignal fetchSignal) {
-        signal = fetchSignal;
+    void setSignal(final ResponseSignal responseSignal) {
+        signal = responseSignal;
+    }
+
+    void setGrantSignal(final ResponseSignal responseSignal) {
+        if (grantSignal != responseSignal) {
+            grantSignal = responseSignal;
+        }
     }
 
     void onActivity(final long nowNs) {
@@ -70,6 +80,12 @@ final class LoopIdle {
         if (!hasCallerPolled) {
             hasCallerPolled = true;
         }
+    }
+
+    /** A caller has stopped polling before its result, so the loop must watch the sockets. */
+    void onCallerAsleep() {
+        hasCallerPolled = false;
+        wake();
     }
 
     /** While a follower's thread polls for its records, they need not wake the loop. */
@@ -102,7 +118,7 @@ final class LoopIdle {
 
     void interruptSleep() {
         LockSupport.unpark(thread);
-        final FetchSignal sleepingOn = armed;
+        final ResponseSignal sleepingOn = armed;
         if (sleepingOn != null) {
             sleepingOn.wake();
         }
@@ -116,11 +132,17 @@ final class LoopIdle {
         if (standBy(nowNs)) {
             return;
         }
+        final ResponseSignal grants = grantSignal;
+        if (grants != null) {
+            isRestingNow = false;
+            sleepOn(grants, hasWorked, SLEEP_MAX_NS);
+            return;
+        }
         // Set first, so that either this thread sees a caller's shorter limit or the caller sees this.
         isRestingNow = true;
         final long sleepNs = Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs);
         isRestingNow = sleepNs > SLEEP_MAX_NS;
-        final FetchSignal current = signal;
+        final ResponseSignal current = signal;
         if (current != null && sleepNs >= SIGNAL_SLEEP_MIN_NS && !isFollowerPolling) {
             sleepOn(current, hasWorked, sleepNs);
             return;
@@ -152,7 +174,7 @@ final class LoopIdle {
     }
 
     /** A duty cycle must come between arming and sleeping, so the first call only arms. */
-    private void sleepOn(final FetchSignal current, final boolean hasWorked, final long sleepNs) {
+    private void sleepOn(final ResponseSignal current, final boolean hasWorked, final long sleepNs) {
         if (armed != current) {
             disarm();
             current.arm();
@@ -168,7 +190,7 @@ final class LoopIdle {
     }
 
     private void disarm() {
-        final FetchSignal sleepingOn = armed;
+        final ResponseSignal sleepingOn = armed;
         if (sleepingOn != null) {
             armed = null;
             sleepingOn.disarm();

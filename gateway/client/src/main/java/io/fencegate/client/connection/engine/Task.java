@@ -10,6 +10,11 @@ interface Task {
     /** Returns whether nobody is waiting for this task, so that the loop may sleep longer. */
     boolean isResting();
 
+    /** Returns whether the loop may sleep until the sequencer grants a queued acquire, or for 10 ms. */
+    default boolean awaitsOnlyGrants() {
+        return isResting();
+    }
+
     /** The connection is closing: fail all waiters and start to clean up. */
     void onClosing();
 

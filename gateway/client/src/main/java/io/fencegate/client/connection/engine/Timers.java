@@ -63,6 +63,11 @@ final class Timers implements Task {
     }
 
     @Override
+    public boolean awaitsOnlyGrants() {
+        return timers.isEmpty() || timers.first().dueNs() - (System.nanoTime() - createdNs) > LoopIdle.SLEEP_MAX_NS;
+    }
+
+    @Override
     public void onClosing() {
         timers.clear();
     }

@@ -372,6 +372,11 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
                 : 0;
     }
 
+    /** Returns whether the acquire is in the sequencer's queue, as far as the client knows. */
+    public boolean isQueued() {
+        return queuePosition() > 0 && !acquire.acquire().isDone();
+    }
+
     /** Returns the grant as last confirmed. It is null while acquiring and after a failed acquire. */
     public Grant grant() {
         return grant;
