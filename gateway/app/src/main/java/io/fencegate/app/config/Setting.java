@@ -1,5 +1,7 @@
 package io.fencegate.app.config;
 
+import java.util.Objects;
+
 /**
  * The declaration of one setting. Immutable.
  *
@@ -16,5 +18,20 @@ public record Setting<T>(String name, String defaultText, SettingReader<T> reade
             throw new IllegalArgumentException("a setting needs a name and a help text: name=" + name);
         }
         reader.read(defaultText);
+    }
+
+    // Every command uses settings as map keys, and linking a record's generated methods takes 15 ms.
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof Setting<?> that
+                && name.equals(that.name)
+                && Objects.equals(defaultText, that.defaultText)
+                && reader.equals(that.reader)
+                && help.equals(that.help);
     }
 }
