@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -53,9 +55,9 @@ public abstract class RootCommand implements Callable<Integer> {
         try {
             NativeDirectory.choose(terminal.environment());
             final CommandLine commandLine = commands.get();
-            commandLine.getCommandSpec().versionProvider(() -> new String[] {"fencegate " + version()});
+            commandLine.getCommandSpec().versionProvider(new VersionProvider());
             return commandLine
-                    .registerConverter(Path.class, RootCommand::path)
+                    .registerConverter(Path.class, new PathConverter())
                     .setExpandAtFiles(false)
                     .setOut(terminal.outWriter())
                     .setErr(terminal.errWriter())
@@ -67,15 +69,28 @@ public abstract class RootCommand implements Callable<Integer> {
         }
     }
 
-    private static String version() {
-        return Objects.requireNonNullElse(RootCommand.class.getPackage().getImplementationVersion(), "(not packaged)");
+    /**
+     * Supplies the text of {@code --version}. This and {@link PathConverter} are not lambdas: picocli's class files
+     * are of Java 5, and for a lambda of such an interface, JDK 17 omits the interface and all its implementations from
+     * the class data archive.
+     */
+    private static final class VersionProvider implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            final String version = RootCommand.class.getPackage().getImplementationVersion();
+            return new String[] {"fencegate " + Objects.requireNonNullElse(version, "(not packaged)")};
+        }
     }
 
-    private static Path path(final String text) {
-        try {
-            return ValueSyntax.path(text);
-        } catch (final IllegalArgumentException invalid) {
-            throw new CommandLine.TypeConversionException(text + ": " + invalid.getMessage());
+    /** Parses an argument that is a path. */
+    private static final class PathConverter implements ITypeConverter<Path> {
+        @Override
+        public Path convert(final String text) {
+            try {
+                return ValueSyntax.path(text);
+            } catch (final IllegalArgumentException invalid) {
+                throw new CommandLine.TypeConversionException(text + ": " + invalid.getMessage());
+            }
         }
     }
 }
