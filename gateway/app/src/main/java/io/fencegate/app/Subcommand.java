@@ -1,0 +1,156 @@
+package io.fencegate.app;
+
+import io.fencegate.app.audit.AuditCommand;
+import io.fencegate.app.backup.BackupCommand;
+import io.fencegate.app.backup.RestoreCommand;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.cores.JitterCommand;
+import io.fencegate.app.cores.PlanCommand;
+import io.fencegate.app.demo.DemoCommand;
+import io.fencegate.app.file.FileCommand;
+import io.fencegate.app.file.GetCommand;
+import io.fencegate.app.file.PutCommand;
+import io.fencegate.app.file.VersionsCommand;
+import io.fencegate.app.journal.CheckpointCommand;
+import io.fencegate.app.journal.DigestCommand;
+import io.fencegate.app.journal.ImportCommand;
+import io.fencegate.app.journal.JournalCommand;
+import io.fencegate.app.journal.RepairCommand;
+import io.fencegate.app.journal.RetainCommand;
+import io.fencegate.app.lock.AcquireCommand;
+import io.fencegate.app.lock.LockCommand;
+import io.fencegate.app.request.AccessCommand;
+import io.fencegate.app.request.DeleteCommand;
+import io.fencegate.app.request.KeysCommand;
+import io.fencegate.app.request.LeasesCommand;
+import io.fencegate.app.request.LimitsCommand;
+import io.fencegate.app.request.ListCommand;
+import io.fencegate.app.request.RaiseFloorCommand;
+import io.fencegate.app.request.ReadCommand;
+import io.fencegate.app.request.ReleaseCommand;
+import io.fencegate.app.request.RenewCommand;
+import io.fencegate.app.request.RevokeCommand;
+import io.fencegate.app.request.TrimCommand;
+import io.fencegate.app.request.WatchCommand;
+import io.fencegate.app.request.WriteCommand;
+import io.fencegate.app.server.CredentialsCommand;
+import io.fencegate.app.server.DoctorCommand;
+import io.fencegate.app.server.DriverCommand;
+import io.fencegate.app.server.GatewayCommand;
+import io.fencegate.app.server.KeygenCommand;
+import io.fencegate.app.server.SequencerCommand;
+import io.fencegate.app.server.UpCommand;
+import io.fencegate.app.stat.HealthCommand;
+import io.fencegate.app.stat.StatCommand;
+import io.fencegate.app.stat.StatusCommand;
+import io.fencegate.app.timeline.TimelineCommand;
+import java.util.Locale;
+import picocli.CommandLine;
+
+/**
+ * The commands, in the order of the help. A table of constructor references would load and link every command's class
+ * at each start; the switch loads only the one that is built.
+ *
+ * <p>Immutable.
+ */
+enum Subcommand {
+    DEMO,
+    UP,
+    DRIVER,
+    SEQUENCER,
+    GATEWAY,
+    ACQUIRE,
+    RENEW,
+    RELEASE,
+    REVOKE,
+    RAISE_FLOOR,
+    LOCK,
+    WRITE,
+    READ,
+    LIST,
+    DELETE,
+    TRIM,
+    FILE,
+    LEASES,
+    WATCH,
+    STAT,
+    HEALTH,
+    AUDIT,
+    TIMELINE,
+    BACKUP,
+    RESTORE,
+    JOURNAL,
+    KEYGEN,
+    CREDENTIALS,
+    DOCTOR,
+    PLAN,
+    JITTER;
+
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    /** Returns the command that a user invokes with this word, or null. */
+    static Subcommand named(final String word) {
+        for (final Subcommand subcommand : values()) {
+            if (subcommand.word.equals(word)) {
+                return subcommand;
+            }
+        }
+        return null;
+    }
+
+    /** Builds this command and registers it with the root command. */
+    void addTo(final CommandLine root, final Terminal terminal) {
+        root.addSubcommand(word, create(terminal));
+    }
+
+    private Object create(final Terminal terminal) {
+        return switch (this) {
+            case DEMO -> new DemoCommand(terminal);
+            case UP -> new UpCommand(terminal);
+            case DRIVER -> new DriverCommand(terminal);
+            case SEQUENCER ->
+                new CommandLine(new SequencerCommand(terminal))
+                        .addSubcommand(new StatusCommand(terminal))
+                        .addSubcommand(new KeysCommand(terminal))
+                        .addSubcommand(new AccessCommand(terminal))
+                        .addSubcommand(new LimitsCommand(terminal));
+            case GATEWAY -> new GatewayCommand(terminal);
+            case ACQUIRE -> new AcquireCommand(terminal);
+            case RENEW -> new RenewCommand(terminal);
+            case RELEASE -> new ReleaseCommand(terminal);
+            case REVOKE -> new RevokeCommand(terminal);
+            case RAISE_FLOOR -> new RaiseFloorCommand(terminal);
+            case LOCK -> new LockCommand(terminal);
+            case WRITE -> new WriteCommand(terminal);
+            case READ -> new ReadCommand(terminal);
+            case LIST -> new ListCommand(terminal);
+            case DELETE -> new DeleteCommand(terminal);
+            case TRIM -> new TrimCommand(terminal);
+            case FILE ->
+                new CommandLine(new FileCommand())
+                        .addSubcommand(new PutCommand(terminal))
+                        .addSubcommand(new GetCommand(terminal))
+                        .addSubcommand(new VersionsCommand(terminal));
+            case LEASES -> new LeasesCommand(terminal);
+            case WATCH -> new WatchCommand(terminal);
+            case STAT -> new StatCommand(terminal);
+            case HEALTH -> new HealthCommand(terminal);
+            case AUDIT -> new AuditCommand(terminal);
+            case TIMELINE -> new TimelineCommand(terminal);
+            case BACKUP -> new BackupCommand(terminal);
+            case RESTORE -> new RestoreCommand(terminal);
+            case JOURNAL ->
+                new CommandLine(new JournalCommand())
+                        .addSubcommand(new CheckpointCommand(terminal))
+                        .addSubcommand(new RepairCommand(terminal))
+                        .addSubcommand(new RetainCommand(terminal))
+                        .addSubcommand(new DigestCommand(terminal))
+                        .addSubcommand(new ImportCommand(terminal));
+            case KEYGEN -> new KeygenCommand(terminal);
+            case CREDENTIALS -> new CredentialsCommand(terminal);
+            case DOCTOR -> new DoctorCommand(terminal);
+            case PLAN -> new PlanCommand(terminal);
+            case JITTER -> new JitterCommand(terminal);
+        };
+    }
+}
