@@ -137,6 +137,29 @@ class LauncherTest {
     }
 
     @Test
+    void aChangedBenchmarkRebuildsOnlyTheBenchmarks() throws Exception {
+        final String source = "benchmarks/src/main/java/C.java";
+        Files.createDirectories(home.resolve(source).getParent());
+        Files.writeString(home.resolve(source), "");
+        launch(List.of("read", "x"));
+        launch(List.of("bench"));
+        renewed(source);
+
+        launch(List.of("read", "x"));
+        assertEquals(2, builds(), "the command line is not built from the benchmarks");
+
+        launch(List.of("bench"));
+        assertEquals(3, builds());
+    }
+
+    @Test
+    void itIsFoundByARelativePath() throws Exception {
+        final Run run = launch(elsewhere.relativize(home.resolve("fencegate")), List.of("read", "x"), Map.of());
+
+        assertTrue(run.args().contains("-Dfencegate.home=" + home), run.out() + run.err());
+    }
+
+    @Test
     void aFailedBuildIsSaidAndTriedAgain() throws Exception {
         tool("mvn", "echo broken >&2; exit 1");
 
