@@ -2,6 +2,7 @@ package io.fencegate.app;
 
 import io.fencegate.app.request.ReleaseCommand;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
 import java.nio.channels.spi.SelectorProvider;
 import java.security.SecureRandom;
 import java.text.Normalizer;
@@ -30,6 +31,8 @@ final class Preloader extends Thread {
             }
             // The search for a provider opens every jar on the class path, as the first search for a resource would.
             SelectorProvider.provider();
+            // Settings are parsed with BigDecimal, whose initialiser takes 25 ms on JDK 25.
+            BigDecimal.valueOf(0);
             Normalizer.isNormalized("", Normalizer.Form.NFC);
             new SecureRandom().nextLong();
         } catch (final RuntimeException | Error failure) {
