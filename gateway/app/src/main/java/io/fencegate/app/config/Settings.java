@@ -93,8 +93,8 @@ public final class Settings {
             Readers.integer(0, JournalConfig.CEILING_HEADROOM_MAX),
             "How many tokens ahead the gateway syncs a token ceiling, 0 to 1048576. An open at or below the ceiling"
                     + " does not wait for a sync. After power loss those tokens are refused, and their holders must"
-                    + " heal. With 0, every open waits for a sync. Applies only at durability process, with a seal key"
-                    + " and the sequencer's tokens.");
+                    + " acquire again. With 0, every open waits for a sync. Applies only at durability process, with a"
+                    + " seal key and the sequencer's tokens.");
 
     public static final Setting<Long> JOURNAL_SEGMENT_LENGTH = new Setting<>(
             "journal.segment.length",
