@@ -53,7 +53,7 @@ public final class ResponseSignal implements WakeSignal, AutoCloseable {
                 doorbell = new Doorbell();
             }
             return true;
-        } catch (final UncheckedIOException noFileDescriptors) {
+        } catch (final UncheckedIOException | OutOfMemoryError noDescriptorsOrDirectMemory) {
             return false;
         }
     }

@@ -5,8 +5,8 @@ import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 
 /**
- * Lets the grant of a queued acquire wake the client. It attaches a signal to the current session when an acquire is
- * first queued there.
+ * Lets the grant of a queued acquire wake the client. It attaches a signal to the current session when that is
+ * first asked for.
  *
  * <p>Used on the client's thread.
  */
