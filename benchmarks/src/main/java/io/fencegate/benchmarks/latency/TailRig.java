@@ -38,10 +38,15 @@ public final class TailRig implements Rig {
     private static final int LENGTH = RoundTripRig.MESSAGE_LENGTH;
     private static final int UNCOUNTED_PART = 10;
 
+    /** The gateway's background threads need far longer than the echo to be compiled, on the client's core. */
+    private static final long GATEWAY_WARM_UP_MS = 800;
+
+    private static final long ECHO_WARM_UP_MS = 100;
+
     private final List<String> launcher;
 
     /** How much is measured. Two blocks in a row must stay below the client's driver timeout of 5 s. */
-    private record Size(int firstWarmups, int blocks, long blockMs) {}
+    private record Size(int warmUpSeconds, int blocks, long blockMs) {}
 
     /**
      * Creates the benchmark.
@@ -93,11 +98,14 @@ public final class TailRig implements Rig {
                 final List<Measure> rows = new ArrayList<>();
                 for (final long rate : RATES) {
                     run.tell(rate + " writes/s");
-                    final int warmups = rows.isEmpty() ? size.firstWarmups() : 1;
-                    final Paired<LoopResult> pairs = run.turns(warmups, size.blocks())
+                    for (int i = 0; i < size.warmUpSeconds() / (rows.isEmpty() ? 1 : 4) && !run.isStopped(); i++) {
+                        echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
+                        server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
+                    }
+                    final Paired<LoopResult> pairs = run.turns(1, size.blocks())
                             .run(
-                                    () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size)),
-                                    () -> server.whileSuspended(() -> block(run, echo, rate, size)));
+                                    () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size.blockMs())),
+                                    () -> server.whileSuspended(() -> block(run, echo, rate, size.blockMs())));
                     rows.addAll(rows(run, rate, pairs));
                 }
                 return rows;
@@ -108,14 +116,14 @@ public final class TailRig implements Rig {
     private static Size size(final Run run) {
         return switch (run.effort()) {
             case SMOKE -> new Size(0, 2, 20);
-            case QUICK -> new Size(6, 10, 400);
-            case FULL -> new Size(10, 20, 1_000);
+            case QUICK -> new Size(20, 10, 400);
+            case FULL -> new Size(40, 20, 1_000);
         };
     }
 
     /** The part that is not counted lets a server that was suspended catch up with its timers. */
-    private static LoopResult block(final Run run, final Subject subject, final long rate, final Size size) {
-        final long durationNs = TimeUnit.MILLISECONDS.toNanos(size.blockMs());
+    private static LoopResult block(final Run run, final Subject subject, final long rate, final long blockMs) {
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(blockMs);
         final OpenLoop loop = new OpenLoop(rate, run.idling().strategy(), () -> false);
         loop.run(subject, durationNs / UNCOUNTED_PART);
         loop.run(subject, durationNs);
