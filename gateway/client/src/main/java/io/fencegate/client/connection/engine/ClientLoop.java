@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Shares one polling client between threads. Thread-safe.
  *
  * <p>One mutex guards the client and all tasks. Nothing waits for a server or runs user code while holding it. A
- * background thread runs the duty cycle; blocking writers also run it when it is due, so they cannot starve renewals.
+ * background thread runs the duty cycle; blocking writers also run it when it is late, so they cannot starve renewals.
  *
  * <p>An {@link OutOfMemoryError} under the mutex may leave the client half updated. The loop then discards the client,
  * which loses the held locks, and connects a new one.
@@ -36,7 +36,7 @@ public final class ClientLoop {
 
     private static final int LOCK_YIELDS_MAX = 32;
     private static final int BACKLOG_POLLS_MAX = 32;
-    private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long CYCLE_LATE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ReentrantLock mutex = new ReentrantLock();
@@ -242,11 +242,11 @@ public final class ClientLoop {
         return callers;
     }
 
-    /** Polls a source on a caller's thread if the mutex is free, or runs a whole duty cycle if one is due. */
+    /** Polls a source on a caller's thread if the mutex is free, or runs a whole duty cycle if the loop is late. */
     void tryPoll(final Polled source, final long nowNs) {
         if (mutex.tryLock()) {
             try {
-                if (nowNs - cycledNs > CYCLE_DUE_NS) {
+                if (nowNs - cycledNs > idle.sleepMaxNs() + CYCLE_LATE_NS) {
                     cycleForCaller();
                 } else {
                     source.poll();

@@ -53,6 +53,11 @@ final class LoopIdle {
         sleepMaxNs = isResting ? REST_MAX_NS : SLEEP_MAX_NS;
     }
 
+    /** Returns the longest time between two duty cycles of a loop that is not held up. */
+    long sleepMaxNs() {
+        return sleepMaxNs;
+    }
+
     /** Ends a long sleep if a caller's duty cycles have started something, such as a lease with a short TTL. */
     void onCallerLeft() {
         if (isRestingNow && sleepMaxNs == SLEEP_MAX_NS) {
