@@ -1,0 +1,29 @@
+package io.fencegate.client.connection.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+/** When the worker for completions is started. */
+class OrderedCallbacksTest {
+    @Test
+    void aBatchStartsOneWorkerAfterItsLastCallback() {
+        final Queue<Runnable> workers = new ArrayDeque<>();
+        final List<String> calls = new ArrayList<>();
+        final OrderedCallbacks callbacks = new OrderedCallbacks(workers::add);
+
+        callbacks.start();
+        callbacks.add(() -> calls.add("first"));
+        callbacks.add(() -> calls.add("second"));
+        assertEquals(0, workers.size());
+
+        callbacks.start();
+        assertEquals(1, workers.size());
+        workers.remove().run();
+        assertEquals(List.of("first", "second"), calls);
+    }
+}
