@@ -43,6 +43,9 @@ public final class TailRig implements Rig {
 
     private static final long ECHO_WARM_UP_MS = 100;
 
+    /** The first rate has had most of the code compiled, so a later one warms up for only this part of the time. */
+    private static final int LATER_WARM_UP_PART = 4;
+
     private final List<String> launcher;
 
     /** How much is measured. Two blocks in a row must stay below the client's driver timeout of 5 s. */
@@ -98,7 +101,9 @@ public final class TailRig implements Rig {
                 final List<Measure> rows = new ArrayList<>();
                 for (final long rate : RATES) {
                     run.tell(rate + " writes/s");
-                    for (int i = 0; i < size.warmUpSeconds() / (rows.isEmpty() ? 1 : 4) && !run.isStopped(); i++) {
+                    final int seconds =
+                            rows.isEmpty() ? size.warmUpSeconds() : size.warmUpSeconds() / LATER_WARM_UP_PART;
+                    for (int i = 0; i < seconds && !run.isStopped(); i++) {
                         echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
                         server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
                     }
