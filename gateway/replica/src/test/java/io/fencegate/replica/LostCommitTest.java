@@ -5,6 +5,8 @@ import static io.fencegate.replica.Writes.payload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.aeron.Aeron;
+import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
@@ -20,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LostCommitTest {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
+    private static final int TAIL_LENGTH = 16 << 10;
 
     private TestNetwork network;
     private GatewayTestCluster cluster;
@@ -124,11 +129,28 @@ class LostCommitTest {
             final int leader = cluster.leader();
             network.drop(cluster.aeronDirectory((leader + 1) % 3), LOG_STREAM);
             network.drop(cluster.aeronDirectory((leader + 2) % 3), LOG_STREAM);
-            assertThrows(WriteUnansweredException.class, () -> writer.write(payload("old", 16 << 10)));
+            final long end = recordedPosition(leader) + TAIL_LENGTH;
+            assertThrows(WriteUnansweredException.class, () -> writer.write(payload("old", TAIL_LENGTH)));
+            // On a busy machine, the client can give up before the leader has recorded the write.
+            cluster.await("the unreplicated tail", () -> recordedPosition(leader) >= end);
             cluster.stop(leader);
             network.heal();
             return leader;
         }
+    }
+
+    private long recordedPosition(final int member) {
+        final MutableLong position = new MutableLong();
+        try (Aeron aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(cluster.aeronDirectory(member).toString()))) {
+            final CountersReader counters = aeron.countersReader();
+            counters.forEach((id, type, key, label) -> {
+                if (type == RecordingPos.RECORDING_POSITION_TYPE_ID) {
+                    position.set(Math.max(position.get(), counters.getCounterValue(id)));
+                }
+            });
+        }
+        return position.get();
     }
 
     /** The member reports the length of its old log, and does not hear that it has to truncate it. */
