@@ -99,6 +99,8 @@ class IpcSequencerTest {
     void theSequencerWakesAWaiterOverIpc() throws IOException {
         publish(nodes.ingressEndpoints(), nodes.aeronDirectory(0));
         try (FencegateClient waiter = connect()) {
+            // The sequencer connects to the doorbell for the first grant, which is a wake-up of its own.
+            waiter.release(waitAsleep(waiter));
             waitAsleep(waiter);
             assertEquals(2, doorbellFiles().size());
         }
@@ -115,20 +117,24 @@ class IpcSequencerTest {
     }
 
     /** The sleep outlasts the test's timeout, so a missing wake-up fails it. */
-    private void waitAsleep(final FencegateClient waiter) {
+    private Grant waitAsleep(final FencegateClient waiter) {
         try (FencegateClient holder = connect()) {
             final Grant grant = holder.acquire("orders", TTL, Duration.ZERO).grant();
             final PendingLease pending = waiter.offerAcquire("orders", TTL, TTL);
             Await.until(() -> waiter.poll() == 0 && pending.place() == 1);
             final ResponseSignal signal = waiter.leaseCalls().link().grantSignal();
 
-            signal.arm();
+            // Earlier wake-ups, such as that of attaching, must not pass for the grant's.
+            Await.until(() -> {
+                signal.arm();
+                return !signal.await(1);
+            });
             holder.release(grant);
 
-            // Attaching ends one sleep early.
-            assertTrue(signal.await(TTL.toMillis()) || signal.await(TTL.toMillis()));
+            assertTrue(signal.await(TTL.toMillis()));
             Await.until(() -> waiter.poll() == 0 && pending.isDone());
             assertTrue(pending.lease().grant().token() > grant.token());
+            return pending.lease().grant();
         }
     }
 
