@@ -29,6 +29,7 @@
         <module>gateway/testkit</module>
         <module>gateway/zookeeper</module>
         <module>gateway/etcd</module>
+        <module>gateway/proxy</module>
         <module>gateway/app</module>
         <module>benchmarks</module>
         <module>gateway/verification</module>
@@ -80,11 +81,13 @@
         <!-- What the benchmarks' peers are spoken to with, and some of their servers; resolved by benchmarks/peers/install only. -->
         <!-- jedis: Redis' blocking client. -->
         <jedis.version>8.0.2</jedis.version>
+        <!-- Lettuce: a second Redis client, for the proxy's tests. -->
+        <lettuce.version>7.9.0.RELEASE</lettuce.version>
         <!-- pgjdbc: PostgreSQL's JDBC driver. -->
         <pgjdbc.version>42.7.13</pgjdbc.version>
         <!-- jetcd: etcd's client for Java. -->
         <jetcd.version>0.8.7</jetcd.version>
-        <!-- Netty: beneath jetcd. -->
+        <!-- Netty: the proxy's sockets and TLS; also beneath jetcd. -->
         <netty.version>4.2.15.Final</netty.version>
         <!-- ZooKeeper: server and client. -->
         <zookeeper.version>3.9.5</zookeeper.version>
@@ -192,6 +195,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-testkit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-proxy</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

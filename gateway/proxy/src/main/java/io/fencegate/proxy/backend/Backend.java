@@ -1,0 +1,23 @@
+package io.fencegate.proxy.backend;
+
+/** The proxy's sessions with the sequencer and the gateways. Only the proxy's event loop uses it, and it never blocks. */
+public interface Backend extends AutoCloseable {
+    /** Returns the state of a new connection, which has not logged in. */
+    Caller newCaller();
+
+    /** Sends the requests that are due, and reports the results that have arrived. Returns the work count. */
+    int doWork(long nowNs);
+
+    /** Returns whether a response is expected soon. A queued acquire or a blocked read does not count. */
+    boolean isAwaitingResponse();
+
+    /** Returns whether an acquire is queued or a read is blocked. */
+    boolean hasWaiters();
+
+    /** Returns {@code "sequencer"} or {@code "gateway"} while that server is unreachable, and otherwise null. */
+    String unreachableServer();
+
+    /** Cancels the waits and ends the sessions. It may block for a few seconds. Granted leases run on. */
+    @Override
+    void close();
+}
