@@ -88,7 +88,7 @@
         <!-- jetcd: etcd's client for Java. -->
         <jetcd.version>0.8.7</jetcd.version>
         <!-- Netty: the proxy's sockets and TLS; also beneath jetcd. -->
-        <netty.version>4.2.15.Final</netty.version>
+        <netty.version>4.2.21.Final</netty.version>
         <!-- ZooKeeper: server and client. -->
         <zookeeper.version>3.9.5</zookeeper.version>
         <!-- Curator: ZooKeeper's recipes, of which the mutex is one. -->
