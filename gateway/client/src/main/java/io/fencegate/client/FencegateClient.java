@@ -110,8 +110,7 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalStateException if a required JVM flag is missing
      */
     public static FencegateClient connect(final ClientConfig config) {
-        JvmFlags.check();
-        final FencegateClient client = new FencegateClient(Objects.requireNonNull(config, "config"));
+        final FencegateClient client = connectLazily(config);
         try {
             client.link.await(new CallTimer(() -> 0), config.connectTimeoutNs());
         } catch (final RuntimeException ex) {
@@ -119,6 +118,17 @@ public final class FencegateClient implements AutoCloseable {
             throw ex;
         }
         return client;
+    }
+
+    /**
+     * Internal: like {@link #connect}, but leaves the media driver to the first use too.
+     *
+     * @param config the settings
+     * @return the client
+     */
+    public static FencegateClient connectLazily(final ClientConfig config) {
+        JvmFlags.check();
+        return new FencegateClient(Objects.requireNonNull(config, "config"));
     }
 
     private CallTimer timer(final IntSupplier otherWork) {
@@ -560,6 +570,16 @@ public final class FencegateClient implements AutoCloseable {
     public GatewayLink gatewayLink(final String resource) {
         checkGateway();
         return gateways.of(resource);
+    }
+
+    /**
+     * Internal: for callers that supervise the sessions themselves.
+     *
+     * @return the links to the gateways of all partitions, in order
+     */
+    public List<GatewayLink> gatewayLinks() {
+        checkGateway();
+        return gateways.all();
     }
 
     /**

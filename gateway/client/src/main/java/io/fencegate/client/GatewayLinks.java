@@ -51,6 +51,10 @@ final class GatewayLinks implements AutoCloseable {
         return links[indexOf(resource)];
     }
 
+    List<GatewayLink> all() {
+        return List.of(links);
+    }
+
     int poll() {
         int workCount = 0;
         for (final GatewayLink link : links) {

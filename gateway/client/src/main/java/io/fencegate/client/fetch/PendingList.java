@@ -63,6 +63,11 @@ public final class PendingList {
         links.get(0).add(partitions.get(0));
     }
 
+    /** Sets {@link LinkRequest#observe} for all partitions. The listing must be attached. */
+    public void observe(final Runnable onChange) {
+        partitions.forEach(request -> request.observe(onChange));
+    }
+
     public void detach() {
         partitions.forEach(LinkRequest::detach);
     }

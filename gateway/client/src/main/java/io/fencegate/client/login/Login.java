@@ -4,9 +4,11 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.core.login.Scram;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /**
  * A principal's credentials for the sequencer and the gateway. Derived keys are cached, so reconnects skip the slow key
@@ -16,7 +18,7 @@ import java.util.Map;
  */
 public final class Login {
     /** No credentials: the client is anonymous. */
-    public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0], false);
+    public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0], false, null);
 
     /** Shortest secret, in bytes. */
     public static final int SECRET_LENGTH_MIN = 12;
@@ -27,19 +29,27 @@ public final class Login {
     /** The sequencer and the gateway may have different credentials files, and each file may change. */
     private static final int KEYS_MAX = 4;
 
-    private final Map<String, byte[]> keys = new LinkedHashMap<>() {
+    private final Map<String, byte[]> keys = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(final Map.Entry<String, byte[]> eldest) {
             return size() > KEYS_MAX;
         }
-    };
+    });
     private final Principal principal;
     private final byte[] secret;
     private final boolean isServerSignatureRequired;
 
-    private Login(final Principal principal, final byte[] secret, final boolean isServerSignatureRequired) {
+    /** Null if the thread that logs in derives the keys. */
+    private final Executor derivations;
+
+    private Login(
+            final Principal principal,
+            final byte[] secret,
+            final boolean isServerSignatureRequired,
+            final Executor derivations) {
+        this.derivations = derivations;
         this.principal = principal;
         this.secret = secret;
         this.isServerSignatureRequired = isServerSignatureRequired;
@@ -62,7 +72,7 @@ public final class Login {
             throw new IllegalArgumentException("a secret must be " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
                     + " bytes long: name=" + name + " length=" + bytes.length);
         }
-        return new Login(new Principal(name), bytes, false);
+        return new Login(new Principal(name), bytes, false, null);
     }
 
     /**
@@ -76,7 +86,17 @@ public final class Login {
         if (!principal.isNamed()) {
             throw new IllegalArgumentException("a server signature cannot be required without credentials");
         }
-        return new Login(principal, secret, true);
+        return new Login(principal, secret, true, derivations);
+    }
+
+    /**
+     * Internal: for event loops, which must not derive keys. Logins are refused until their key has been derived.
+     *
+     * @param executor runs the derivations
+     * @return a copy without cached keys
+     */
+    public Login derivingKeysOn(final Executor executor) {
+        return new Login(principal, secret, isServerSignatureRequired, executor);
     }
 
     /** {@return whether servers must authenticate themselves; false by default} */
@@ -89,10 +109,28 @@ public final class Login {
         return principal;
     }
 
-    /** Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. */
-    synchronized byte[] clientKey(final LoginChallenge challenge) {
+    /**
+     * Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. Returns null if it
+     * is being derived on another thread.
+     */
+    byte[] clientKey(final LoginChallenge challenge) {
         final String cacheKey = challenge.iterations() + " " + HexFormat.of().formatHex(challenge.salt());
-        return keys.computeIfAbsent(cacheKey, any -> Scram.clientKey(secret, challenge.salt(), challenge.iterations()));
+        if (derivations == null) {
+            return keys.computeIfAbsent(cacheKey, any -> derive(challenge));
+        }
+        if (!keys.containsKey(cacheKey)) {
+            // Outside the map's lock, which the event loop takes.
+            derivations.execute(() -> {
+                if (!keys.containsKey(cacheKey)) {
+                    keys.put(cacheKey, derive(challenge));
+                }
+            });
+        }
+        return keys.get(cacheKey);
+    }
+
+    private byte[] derive(final LoginChallenge challenge) {
+        return Scram.clientKey(secret, challenge.salt(), challenge.iterations());
     }
 
     @Override

@@ -63,6 +63,9 @@ public final class LoginExchange implements CredentialsSupplier {
             return EMPTY;
         }
         final byte[] clientKey = login.clientKey(challenge);
+        if (clientKey == null) {
+            return EMPTY;
+        }
         final byte[] transcript = challenge.transcript(serverKind, hello);
         expectedSignature = ServerSignature.of(Scram.storedKey(clientKey), transcript);
         return Scram.proof(clientKey, transcript);

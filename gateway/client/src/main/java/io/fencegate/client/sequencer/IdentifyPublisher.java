@@ -12,19 +12,30 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class IdentifyPublisher {
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
+    private final IdentifyEncoder encoder = new IdentifyEncoder();
     private final int length;
+    private long clientId;
     private long sentEpoch;
 
     /** Encodes the message. The label must be valid, and may be empty. */
     public IdentifyPublisher(final long clientId, final String label) {
+        this.clientId = clientId;
         length = WireLimits.HEADER_LENGTH
-                + new IdentifyEncoder()
-                        .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                + encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
                         .requestId(0)
                         .clientId(clientId)
                         .label(label)
                         .encodedLength();
         SchemaHistory.WIRE.stamp(message);
+    }
+
+    /** Makes the message due again if it named another client. A session labels only the one that it named last. */
+    void switchTo(final long otherId) {
+        if (otherId != clientId) {
+            clientId = otherId;
+            encoder.clientId(otherId);
+            sentEpoch = 0;
+        }
     }
 
     /** Sends the message unless it was sent in this epoch, and returns whether commands may follow. */

@@ -116,6 +116,15 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         return connection.isConnected();
     }
 
+    /** Forgets a refused login, and stops connecting until the next command or {@link #checkSession()}. */
+    public void stopConnecting() {
+        if (engine.isIdle()) {
+            isStarted = false;
+            connection.close();
+            logins.onLetIn();
+        }
+    }
+
     /** Returns a signal that the grant of a queued acquire triggers, or null if the client has to poll for it. */
     public ResponseSignal grantSignal() {
         return connection.grantSignal();
@@ -135,6 +144,9 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
 
     @Override
     public boolean send(final LeaseCommand command) {
+        if (command.kind() == CommandKind.ACQUIRE && !command.isQueued()) {
+            identify.switchTo(command.clientId());
+        }
         return identify.ensureSent(connection.epoch(), connection) && publisher.send(command, connection);
     }
 

@@ -60,6 +60,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private KeeperSession keeper;
     private LeaseCommand release;
     private Grant grant;
+    private long clientId;
     private long ttlMs;
     private long waitMs;
     private boolean isCancelled;
@@ -77,7 +78,13 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Starts to acquire the lease. A wait of 0 does not queue. */
     public void acquire(final long leaseTtlMs, final long queueWaitMs, final long realNs) {
+        acquireAs(engine.clientId(), leaseTtlMs, queueWaitMs, realNs);
+    }
+
+    /** Like {@link #acquire}, for another holder than the engine's client. */
+    public void acquireAs(final long holderId, final long leaseTtlMs, final long queueWaitMs, final long realNs) {
         start(State.ACQUIRING, null, realNs);
+        clientId = holderId;
         ttlMs = leaseTtlMs;
         waitMs = queueWaitMs;
         work();
@@ -206,8 +213,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             return 0;
         }
         final RequestIds requestIds = engine.requestIds();
-        final LeaseCommand command =
-                LeaseCommand.acquire(engine.clientId(), requestIds.next(), resource, ttlMs, waitMs);
+        final LeaseCommand command = LeaseCommand.acquire(clientId, requestIds.next(), resource, ttlMs, waitMs);
         acquire = new AcquireSession(command, requestIds, engine.times().callTimeoutNs());
         startCommand(command);
         return 1;

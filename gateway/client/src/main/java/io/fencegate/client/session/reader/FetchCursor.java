@@ -79,6 +79,7 @@ public final class FetchCursor {
     private long offsetEnd = NO_END;
     private long offsetFirst;
     private long offsetNext;
+    private int firstCountMax = Integer.MAX_VALUE;
     private boolean isInFlight;
     private boolean isVerified;
     private boolean hasStarted;
@@ -124,9 +125,17 @@ public final class FetchCursor {
         return requested.position;
     }
 
+    /** Limits the records of the first response, for a consumer that may need no more. */
+    public void limitFirstFetch(final int count) {
+        firstCountMax = count;
+    }
+
     public int countMax() {
         if (received.offset == FetchModes.OFFSET_NEXT) {
             return 0;
+        }
+        if (!hasStarted) {
+            return firstCountMax;
         }
         return offsetEnd == NO_END
                 ? Integer.MAX_VALUE
