@@ -1,0 +1,142 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.login.Login;
+import io.fencegate.proxy.backend.Backend;
+import io.fencegate.proxy.backend.Caller;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * The backend on the polling client. Connections that have not logged in share a client with the proxy's own settings,
+ * and the others one for each principal. A duty cycle polls the clients, and then runs the calls that have a response or
+ * a due timer.
+ */
+public final class ClientBackend implements Backend {
+    private static final long FIRST_LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Set<ClientCaller> callers = new HashSet<>();
+    private final LoginWorkers workers = new LoginWorkers();
+    private final BackendContext context;
+    private final Session own;
+    private final Logins logins;
+    private final ServerMonitor monitor;
+    private boolean isStarted;
+    private boolean isClosed;
+
+    private ClientBackend(final ClientConfig config, final BackendLimits limits) {
+        final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
+        context = new BackendContext(limits, config.callTimeoutNs());
+        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)));
+        logins = new Logins(context, config, workers);
+        monitor = new ServerMonitor(own.client);
+    }
+
+    /**
+     * Creates a backend, even if the media driver or the servers are down. With credentials in the settings, it waits up
+     * to three seconds for its login.
+     *
+     * @throws IllegalArgumentException if the settings lack the sequencer or the gateway, or a channel is malformed
+     */
+    public static Backend connect(final ClientConfig config) {
+        return connect(config, BackendLimits.DEFAULT);
+    }
+
+    static ClientBackend connect(final ClientConfig config, final BackendLimits limits) {
+        if (config.ingressEndpoints() == null || config.gatewayChannel() == null) {
+            throw new IllegalArgumentException("the proxy needs a sequencer and a gateway: "
+                    + "set client.sequencer.endpoints and client.gateway.channel");
+        }
+        final ClientBackend backend = new ClientBackend(config, limits);
+        // The first duty cycle connects to the media drivers, which the event loop should not have to do.
+        backend.runWhile(
+                () -> config.login().principal().isNamed() && !backend.hasLoggedIn(),
+                FIRST_LOGIN_TIMEOUT_NS);
+        backend.isStarted = true;
+        return backend;
+    }
+
+    private boolean hasLoggedIn() {
+        return own.sequencer.checkSession()
+                && own.client.gatewayLinks().stream().anyMatch(gateway -> gateway.session() != null);
+    }
+
+    private void deriveOwnKey(final Runnable derivation) {
+        if (isStarted) {
+            workers.derive(derivation);
+        } else {
+            derivation.run();
+        }
+    }
+
+    @Override
+    public Caller newCaller() {
+        final ClientCaller caller = new ClientCaller(own, logins, callers::remove);
+        callers.add(caller);
+        return caller;
+    }
+
+    @Override
+    public int doWork(final long nowNs) {
+        monitor.poll(nowNs);
+        return own.poll(nowNs) + logins.poll(nowNs) + context.runTasks();
+    }
+
+    @Override
+    public boolean isAwaitingResponse() {
+        return context.calls > context.waitingCalls || context.scheduler.hasReady();
+    }
+
+    @Override
+    public boolean hasWaiters() {
+        return context.waitingCalls > 0;
+    }
+
+    @Override
+    public String unreachableServer() {
+        return monitor.unreachableServer();
+    }
+
+    int writerCount() {
+        return context.writers.size();
+    }
+
+    int loginCount() {
+        return logins.sessionCount();
+    }
+
+    /** Runs at least one duty cycle. */
+    private void runWhile(final BooleanSupplier condition, final long timeoutNs) {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy();
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        do {
+            idle.idle(doWork(System.nanoTime()));
+        } while (condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0);
+    }
+
+    @Override
+    public void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        final boolean wasInterrupted = Thread.interrupted();
+        try {
+            List.copyOf(callers).forEach(ClientCaller::close);
+            runWhile(() -> context.calls > 0, CLOSE_TIMEOUT_NS);
+        } finally {
+            CloseHelper.closeAll(logins, own.client, workers);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

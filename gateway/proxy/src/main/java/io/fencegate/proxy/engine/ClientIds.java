@@ -1,0 +1,141 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.core.grant.Grant;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Lends client IDs to the acquires of one principal. A holder that acquires again gets its own grant, so an acquire never
+ * gets an ID that is acquiring, or that may hold its name.
+ *
+ * <p>IDs are reused, because the sequencer tracks a limited number. One without leases is preferred: a renewal at another
+ * proxy redirects its ID's grants there, and a waiter then learns of its grant only when it repeats the acquire.
+ */
+final class ClientIds {
+    /** From this many IDs on, one that holds other names is preferred to a new one. */
+    static final int UNSHARED_MAX = 1024;
+
+    /** The limit on remembered leases. Those that expire, or are released elsewhere, are not reported here. */
+    static final int LEASES_MAX = 16_384;
+
+    /** The sequencer keeps a route for each ID until the session ends, so it is ended after this many are retired. */
+    static final int RETIRED_MAX = 4096;
+
+    private final SecureRandom random = new SecureRandom();
+    private final Deque<Id> free = new ArrayDeque<>();
+    private final NavigableSet<Id> holding = new TreeSet<>(Comparator.comparingLong(id -> id.returnOrder));
+    private final Map<String, LastLease> leases = new HashMap<>();
+    private final Runnable endSession;
+    private long returns;
+    private int count;
+    private int retiredCount;
+
+    /** A client ID, and the names that it may hold. */
+    static final class Id {
+        final long value;
+        private final Set<String> names = new HashSet<>(2);
+        private long returnOrder;
+        private boolean isRetired;
+
+        private Id(final long value) {
+            this.value = value;
+        }
+    }
+
+    /** The newest lease of a name. Its grant shows that all earlier ones have ended. */
+    private record LastLease(Id holder, long token) {}
+
+    ClientIds(final Runnable endSession) {
+        this.endSession = endSession;
+    }
+
+    /** Lends an ID until {@link #onGranted}, {@link #giveBack} or {@link #retire}. */
+    Id take(final String name) {
+        if (!free.isEmpty()) {
+            return free.pop();
+        }
+        if (count >= UNSHARED_MAX) {
+            for (final Id id : holding.descendingSet()) {
+                if (!id.names.contains(name)) {
+                    holding.remove(id);
+                    return id;
+                }
+            }
+        }
+        count++;
+        return new Id(random.nextLong() | 1);
+    }
+
+    /** Takes back an ID whose acquire has left no lease. */
+    void giveBack(final Id id) {
+        if (id.isRetired) {
+            return;
+        }
+        id.returnOrder = ++returns;
+        if (id.names.isEmpty()) {
+            free.push(id);
+        } else {
+            holding.add(id);
+        }
+    }
+
+    /** Takes back an ID whose lease is reported to its caller. */
+    void onGranted(final Id id, final Grant grant) {
+        if (id.isRetired) {
+            return;
+        }
+        final LastLease before = leases.get(grant.resource());
+        if (before != null && before.token() < grant.token()) {
+            forget(before.holder(), grant.resource());
+        } else if (before != null) {
+            // The grants were reported out of order, or the sequencer was rebuilt. Either lease may be the live one.
+            retire(before.holder());
+        }
+        leases.put(grant.resource(), new LastLease(id, grant.token()));
+        id.names.add(grant.resource());
+        giveBack(id);
+        while (leases.size() > LEASES_MAX && !holding.isEmpty()) {
+            retire(holding.first());
+        }
+    }
+
+    /** Notes that the sequencer has reported a lease as released or lost. It may come from anywhere. */
+    void onEnded(final Grant grant) {
+        final LastLease last = leases.get(grant.resource());
+        if (last != null && last.token() == grant.token() && last.holder().value == grant.clientId()) {
+            forget(last.holder(), grant.resource());
+        }
+    }
+
+    private void forget(final Id id, final String name) {
+        leases.remove(name);
+        id.names.remove(name);
+        if (id.names.isEmpty() && holding.remove(id)) {
+            free.push(id);
+        }
+    }
+
+    /** Never lends an ID again, because it is not known what it holds. */
+    void retire(final Id id) {
+        if (id.isRetired) {
+            return;
+        }
+        id.isRetired = true;
+        holding.remove(id);
+        id.names.forEach(leases::remove);
+        id.names.clear();
+        if (++retiredCount == RETIRED_MAX) {
+            count -= retiredCount;
+            retiredCount = 0;
+            endSession.run();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.session.engine.LeaseEngine;
+import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.proxy.backend.Result;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/**
+ * One command to the sequencer.
+ *
+ * @param <T> what its response means
+ */
+final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
+    private final CommandKind kind;
+    private final String name;
+    private final LongFunction<LeaseCommand> factory;
+    private final Function<LeaseAnswer, T> decoder;
+
+    /** Null while it waits for room. */
+    private LeaseCommand command;
+
+    /** {@code factory} takes a request ID. {@code decoder} throws a {@link FencegateException} for a refusal. */
+    CommandCall(
+            final Scope scope,
+            final CommandKind kind,
+            final String name,
+            final LongFunction<LeaseCommand> factory,
+            final Function<LeaseAnswer, T> decoder,
+            final Result<T> result) {
+        super(scope, result);
+        this.kind = kind;
+        this.name = name;
+        this.factory = factory;
+        this.decoder = decoder;
+    }
+
+    CommandCall<T> start() {
+        command = null;
+        session.commands.add(this);
+        wakeBy(deadlineNs);
+        return this;
+    }
+
+    void send() {
+        final LeaseEngine engine = session.sequencer.engine();
+        command = factory.apply(engine.requestIds().next());
+        command.owner(this);
+        engine.start(command, System.nanoTime());
+    }
+
+    @Override
+    void work(final long nowNs) {
+        if (isEnded()) {
+            return;
+        }
+        if (command != null && command.answer().isFinal()) {
+            onResponse(command.answer(), nowNs);
+        } else if (nowNs >= deadlineNs || command != null && command.isTimedOut()) {
+            fail(session.sequencer.unreachable(kind, name, true));
+        }
+    }
+
+    private void onResponse(final LeaseAnswer response, final long nowNs) {
+        if (response.verdict() == LeaseVerdict.REQUEST_TOO_OLD && nowNs < deadlineNs) {
+            start();
+            return;
+        }
+        final T value;
+        try {
+            value = decoder.apply(response);
+        } catch (final FencegateException refused) {
+            fail(refused);
+            return;
+        }
+        succeed(value);
+    }
+
+    /** A release goes on, because its caller has no more use for the lease either way. */
+    @Override
+    void abandon() {
+        if (kind != CommandKind.RELEASE) {
+            end();
+        }
+    }
+
+    @Override
+    void onEnd() {
+        session.commands.remove(this);
+        session.sequencer.engine().session().forget(command);
+    }
+}

@@ -1,0 +1,63 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Ticket;
+import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.Result;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/** Starts the calls that take one command each: renew, release and describe. */
+final class LeaseCommands {
+    private LeaseCommands() {}
+
+    static Call<Renewed> renew(final Scope scope, final Grant grant, final Result<Renewed> result) {
+        final Session session = scope.session;
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.renew(id, grant, grant.ttlMs());
+        final Function<LeaseAnswer, Renewed> decoder = response -> {
+            check(session, grant, response, LeaseVerdict.RENEWED);
+            final Grant renewed =
+                    new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
+            session.writers.onRenewed(renewed, response.remainingMs());
+            return new Renewed(response.remainingMs(), Ticket.format(renewed));
+        };
+        return new CommandCall<>(scope, CommandKind.RENEW, grant.resource(), command, decoder, result).start();
+    }
+
+    static Call<Void> release(final Scope scope, final Grant grant, final Result<Void> result) {
+        final Session session = scope.session;
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.release(id, grant);
+        final Function<LeaseAnswer, Void> decoder = response -> {
+            check(session, grant, response, LeaseVerdict.RELEASED);
+            return null;
+        };
+        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result).start();
+    }
+
+    static Call<LeaseState> describe(final Scope scope, final String name, final Result<LeaseState> result) {
+        final long clientId = scope.session.client.clientId();
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.describe(clientId, id, name);
+        final Function<LeaseAnswer, LeaseState> decoder = response -> {
+            if (response.verdict() != null) {
+                throw Refusals.of(name, 0, response);
+            }
+            return response.state().isHeld() ? response.state() : null;
+        };
+        return new CommandCall<>(scope, CommandKind.DESCRIBE, name, command, decoder, result).start();
+    }
+
+    private static void check(
+            final Session session, final Grant grant, final LeaseAnswer response, final LeaseVerdict expected) {
+        if (response.verdict() == LeaseVerdict.RELEASED || response.verdict() == LeaseVerdict.LEASE_LOST) {
+            session.ids.onEnded(grant);
+            session.writers.onLeaseEnded(grant);
+        }
+        Refusals.check(grant, response, expected);
+    }
+}

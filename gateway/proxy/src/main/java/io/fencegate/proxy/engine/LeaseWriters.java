@@ -1,0 +1,130 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.session.writer.WindowPool;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.proxy.backend.Result;
+import io.fencegate.proxy.backend.StoredRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.collections.ArrayUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The cached writers of one principal. */
+final class LeaseWriters {
+    private static final int WRITES_MAX = 1024;
+    private static final int PAYLOADS_LENGTH_MAX = 1 << 20;
+
+    final WindowPool windows = new WindowPool(WRITES_MAX, PAYLOADS_LENGTH_MAX);
+    final UnsafeBuffer view = new UnsafeBuffer(ArrayUtil.EMPTY_BYTE_ARRAY);
+
+    private final Map<Key, LeaseWriter> byLease = new HashMap<>();
+
+    /** Only tickets that a server has confirmed. It saves parsing them again. */
+    private final Map<String, LeaseWriter> byTicket = new HashMap<>();
+
+    /** The writer with the highest confirmed token of each resource. */
+    private final Map<String, LeaseWriter> newest = new HashMap<>();
+
+    private final Session session;
+
+    /** A gateway session has at most one writer for each. */
+    record Key(String resource, long token) {
+        Key(final Grant grant) {
+            this(grant.resource(), grant.token());
+        }
+    }
+
+    LeaseWriters(final Session session) {
+        this.session = session;
+    }
+
+    /** Returns the writer whose {@link LeaseWriter#confirmed()} grant has exactly this ticket, or null. */
+    LeaseWriter find(final String ticket) {
+        return byTicket.get(ticket);
+    }
+
+    void submit(final WriterCall<?> call) {
+        writerOf(call.grant).submit(call);
+    }
+
+    /** A holder that has moved here from another proxy needs its fence kept too, unless a record keeps it. */
+    void onRenewed(final Grant grant, final long remainingMs) {
+        final LeaseWriter writer = writerOf(grant);
+        final boolean isNew = writer.confirmed() == null;
+        session.context.writers.remove(writer);
+        session.context.writers.add(writer);
+        writer.onRenewed(grant, remainingMs);
+        if (isNew) {
+            final Result<StoredRecord> result = new Callbacks<>(
+                    last -> {
+                        if (last == null) {
+                            writer.onFoundEmpty();
+                        }
+                    },
+                    failure -> writer.onLeaseEnded());
+            session.lastRecords.start(session.background, grant.resource(), result);
+        }
+    }
+
+    /** Closes a lease's writer as soon as it is idle. */
+    void onLeaseEnded(final Grant grant) {
+        final LeaseWriter writer = byLease.get(new Key(grant));
+        // The sequencer reports any lease as lost to another client ID than its holder's.
+        if (writer != null && (writer.confirmed() == null || writer.confirmed().clientId() == grant.clientId())) {
+            writer.onLeaseEnded();
+        }
+    }
+
+    private LeaseWriter writerOf(final Grant grant) {
+        final Key key = new Key(grant);
+        LeaseWriter writer = byLease.get(key);
+        if (writer == null) {
+            makeRoom();
+            writer = new LeaseWriter(session, key);
+            byLease.put(key, writer);
+            session.context.writers.add(writer);
+        }
+        return writer;
+    }
+
+    private void makeRoom() {
+        final Set<LeaseWriter> all = session.context.writers;
+        if (all.size() >= session.context.limits.writersMax()) {
+            all.stream().filter(LeaseWriter::isIdle).findFirst().ifPresent(LeaseWriter::close);
+        }
+    }
+
+    /** Indexes a writer under its confirmed ticket, in place of the one before. Either may be null. */
+    void onConfirmed(final LeaseWriter writer, final String before, final String ticket) {
+        byTicket.remove(before);
+        final String resource = writer.key.resource();
+        if (ticket == null) {
+            newest.remove(resource, writer);
+            return;
+        }
+        byTicket.put(ticket, writer);
+        final LeaseWriter other = newest.get(resource);
+        if (other == null || other.key.token() < writer.key.token()) {
+            newest.put(resource, writer);
+            if (other != null) {
+                other.onLeaseEnded();
+            }
+        }
+    }
+
+    void onClosed(final LeaseWriter writer) {
+        byLease.remove(writer.key);
+        session.context.writers.remove(writer);
+    }
+
+    boolean isEmpty() {
+        return byLease.isEmpty();
+    }
+
+    /** Closes all writers. None may have calls. */
+    void close() {
+        List.copyOf(byLease.values()).forEach(LeaseWriter::close);
+    }
+}

@@ -1,0 +1,246 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.login.Login;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Result;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The sessions of logged-in principals: one for each principal and secret. The proxy stores no credentials. It admits a
+ * connection if the servers have accepted the same secret within the last few seconds, and otherwise asks them first.
+ */
+final class Logins implements AutoCloseable {
+    /** The limit on first checks that are running or queued. */
+    private static final int PENDING_MAX = 32;
+
+    /** In percent of its validity, the age from which a check is repeated in the background. */
+    private static final int REFRESH_PERCENT = 40;
+
+    private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final List<Account> accounts = new ArrayList<>();
+    private final BackendContext context;
+    private final ClientConfig config;
+    private final LoginWorkers workers;
+    private final SecureRandom random = new SecureRandom();
+    private long sweptNs = System.nanoTime();
+
+    /** A principal with one secret. Without a session, its first check is in progress. */
+    private static final class Account {
+        private final Set<LoginCall> waiting = new LinkedHashSet<>();
+        private final Login login;
+        private final byte[] digest;
+        private Session session;
+
+        /** By the monotonic clock, because a pause of the proxy must not extend it. */
+        private long checkedNs;
+
+        private boolean isValid;
+        private boolean isChecking;
+
+        Account(final Login login, final byte[] digest) {
+            this.login = login;
+            this.digest = digest;
+        }
+    }
+
+    /** A connection that waits for a check. */
+    private static final class LoginCall extends Call<Void> {
+        private final Account account;
+
+        LoginCall(final Scope scope, final Account account, final Result<Void> result) {
+            super(scope, result);
+            this.account = account;
+        }
+
+        void admit() {
+            account.session.onConnected();
+            scope.session.onDisconnected();
+            scope.session = account.session;
+            succeed(null);
+        }
+
+        /** A check ends by itself, with the more precise failure, unless it has waited for a thread. */
+        @Override
+        void work(final long nowNs) {
+            fail(new Failure(Failures.UNREACHABLE, "The servers did not check the login in time. Retry later."));
+        }
+
+        @Override
+        void onEnd() {
+            account.waiting.remove(this);
+        }
+    }
+
+    Logins(final BackendContext context, final ClientConfig config, final LoginWorkers workers) {
+        this.context = context;
+        this.config = config;
+        this.workers = workers;
+    }
+
+    /** Moves a scope to a principal's session. Returns the call, or null if it was refused at once. */
+    Call<Void> login(final Scope scope, final String principal, final String secret, final Result<Void> result) {
+        final Account account = accountOf(principal, secret, result);
+        if (account == null) {
+            return null;
+        }
+        final LoginCall call = new LoginCall(scope, account, result);
+        final long ageNs = System.nanoTime() - account.checkedNs;
+        final long validNs = context.limits.loginValidNs();
+        if (!account.isValid || ageNs >= validNs * REFRESH_PERCENT / 100) {
+            check(account);
+        }
+        if (account.isValid && ageNs < validNs) {
+            call.admit();
+        } else {
+            account.waiting.add(call);
+            call.setWaiting(true);
+            call.wakeBy(call.deadlineNs + context.callTimeoutNs);
+        }
+        return call;
+    }
+
+    private Account accountOf(final String principal, final String secret, final Result<Void> result) {
+        final byte[] digest = digestOf(secret);
+        for (final Account account : accounts) {
+            if (MessageDigest.isEqual(account.digest, digest)
+                    & account.login.principal().name().equals(principal)) {
+                return account;
+            }
+        }
+        final Login login;
+        try {
+            login = Login.of(principal, secret);
+        } catch (final IllegalArgumentException invalid) {
+            result.onFailure(wrongCredentials());
+            return null;
+        }
+        if (accounts.size() - sessionCount() >= PENDING_MAX) {
+            result.onFailure(Failures.overloaded("Too many logins are being checked: max=" + PENDING_MAX));
+            return null;
+        }
+        final Account account = new Account(login.requiringServerSignature().derivingKeysOn(workers::derive), digest);
+        accounts.add(account);
+        return account;
+    }
+
+    /** Digests have one length, so comparing them takes constant time. */
+    private static byte[] digestOf(final String secret) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
+        } catch (final NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every JVM has SHA-256", missing);
+        }
+    }
+
+    /** It repeats neither argument, since a client may have swapped them. */
+    private static Failure wrongCredentials() {
+        return new Failure(
+                Verdict.WRONG_CREDENTIALS.name(),
+                "The name or secret is wrong, or the sequencer or a gateway has no credentials file.");
+    }
+
+    private void check(final Account account) {
+        if (!account.isChecking) {
+            final long startNs = System.nanoTime();
+            account.isChecking = true;
+            workers.check(
+                    config.withLogin(account.login).withClientId(random.nextLong()),
+                    account.session == null,
+                    outcome -> onChecked(account, startNs, outcome));
+        }
+    }
+
+    private void onChecked(final Account account, final long startNs, final LoginWorkers.Outcome outcome) {
+        Failure failure = outcome.client() == null ? outcome.failure() : adopt(account, outcome.client());
+        account.isChecking = false;
+        if (failure == null) {
+            account.isValid = true;
+            account.checkedNs = startNs;
+            List.copyOf(account.waiting).forEach(LoginCall::admit);
+            return;
+        }
+        if (failure.verdict().equals(Verdict.WRONG_CREDENTIALS.name())) {
+            account.isValid = false;
+            failure = wrongCredentials();
+        }
+        if (account.session == null) {
+            accounts.remove(account);
+        }
+        for (final LoginCall call : List.copyOf(account.waiting)) {
+            call.fail(failure);
+        }
+    }
+
+    /** Gives an account its session, if need be in place of an unused one. Returns why it could not, or null. */
+    private Failure adopt(final Account account, final FencegateClient client) {
+        final int sessionsMax = context.limits.sessionsMax();
+        if (sessionCount() >= sessionsMax) {
+            accounts.stream()
+                    .filter(other -> other.session != null && !other.isChecking && !other.session.isInUse())
+                    .min(Comparator.comparingLong(other -> other.session.usedNs()))
+                    .ifPresent(this::remove);
+        }
+        if (sessionCount() >= sessionsMax) {
+            workers.closeLater(client);
+            return Failures.overloaded("Too many principals are logged in: max=" + sessionsMax);
+        }
+        account.session = new Session(context, client);
+        return null;
+    }
+
+    int sessionCount() {
+        return (int)
+                accounts.stream().filter(account -> account.session != null).count();
+    }
+
+    /** Polls the sessions, takes the outcomes of checks, and closes unused sessions. Returns the work count. */
+    int poll(final long realNs) {
+        if (accounts.isEmpty()) {
+            return 0;
+        }
+        int workCount = workers.poll();
+        for (int i = 0; i < accounts.size(); i++) {
+            final Session session = accounts.get(i).session;
+            workCount += session == null ? 0 : session.poll(realNs);
+        }
+        if (realNs - sweptNs >= SWEEP_INTERVAL_NS) {
+            sweptNs = realNs;
+            final long nowNs = context.nowNs();
+            for (final Account account : List.copyOf(accounts)) {
+                if (!account.isChecking && account.session.isExpired(nowNs)) {
+                    remove(account);
+                }
+            }
+        }
+        return workCount;
+    }
+
+    private void remove(final Account account) {
+        accounts.remove(account);
+        account.session.writers.close();
+        workers.closeLater(account.session.client);
+    }
+
+    @Override
+    public void close() {
+        for (final Account account : accounts) {
+            if (account.session != null) {
+                workers.closeLater(account.session.client);
+            }
+        }
+        accounts.clear();
+    }
+}

@@ -1,0 +1,38 @@
+package io.fencegate.proxy.engine;
+
+/** On whose behalf calls run: a connection, or the proxy itself. Once it is closed, they report no results. */
+final class Scope {
+    Session session;
+
+    /** The call in progress, or null. Writes are not tracked: their writer drops them by itself. */
+    private Call<?> current;
+
+    private boolean isClosed;
+
+    Scope(final Session session) {
+        this.session = session;
+    }
+
+    /** Makes {@link #close()} abandon a call, which may be null or have ended. */
+    void track(final Call<?> call) {
+        current = call == null || call.isEnded() ? null : call;
+    }
+
+    /** An idle connection must not keep its last call, whose buffers may be large. */
+    void onEnded(final Call<?> call) {
+        if (current == call) {
+            current = null;
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    void close() {
+        isClosed = true;
+        if (current != null) {
+            current.abandon();
+        }
+    }
+}

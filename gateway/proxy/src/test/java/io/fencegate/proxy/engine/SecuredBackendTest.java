@@ -1,0 +1,149 @@
+package io.fencegate.proxy.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
+import io.fencegate.proxy.backend.Backend;
+import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.testsupport.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A backend whose servers require logins, have few fences, and lack one partition. */
+class SecuredBackendTest {
+    private static final String SECRET = "correct horse battery";
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TTL_MS = TestConnection.TTL_MS;
+    private static final Principal BOB = new Principal("bob");
+
+    private static volatile CredentialBook credentials = CredentialBook.NONE;
+    private static SecuredServers servers;
+
+    private final Backends backends = new Backends();
+
+    @BeforeAll
+    static void start(@TempDir final Path directory) throws IOException {
+        for (final String principal : List.of("alice", "bob", "carol", "sequencer-only")) {
+            setSecret(principal, SECRET);
+        }
+        credentials = credentials.limited(BOB, new NamePrefix("bob/"));
+        servers = new SecuredServers(
+                directory, () -> credentials, () -> credentials.without(new Principal("sequencer-only")));
+    }
+
+    private static void setSecret(final String principal, final String secret) {
+        final byte[] salt = new byte[LoginVerifier.SALT_LENGTH];
+        new SecureRandom().nextBytes(salt);
+        final byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
+        credentials =
+                credentials.with(new Principal(principal), LoginVerifier.of(bytes, salt, LoginVerifier.ITERATIONS_MIN));
+    }
+
+    @AfterAll
+    static void stop() {
+        servers.close();
+    }
+
+    @AfterEach
+    void close() {
+        backends.close();
+    }
+
+    private ClientBackend start(final int sessionsMax, final long idleNs, final long loginValidNs) {
+        return backends.start(
+                servers.clientConfig(), new BackendLimits(100, 1 << 20, 1 << 20, sessionsMax, idleNs, loginValidNs));
+    }
+
+    private TestConnection logIn(final Backend backend, final String principal) {
+        final TestConnection connection = backends.connect(backend);
+        connection.login(principal, SECRET).value();
+        return connection;
+    }
+
+    @Test
+    void runsEachConnectionWithItsPrincipalsRights() {
+        final ClientBackend backend = backends.start(servers.clientConfig());
+        final String name = SecuredServers.nameIn(0, "rights");
+        final TestConnection anonymous = backends.connect(backend);
+        assertEquals("LOGIN_REQUIRED", anonymous.acquire(name, TTL_MS, 0).verdict());
+        assertEquals("LOGIN_REQUIRED", anonymous.get(name).verdict());
+        assertEquals("WRONG_CREDENTIALS", anonymous.login("sequencer-only", SECRET).verdict());
+
+        final TestConnection alice = logIn(backend, "alice");
+        final TestConnection bob = logIn(backend, "bob");
+        assertEquals("NOT_ALLOWED", bob.acquire(name, TTL_MS, 0).verdict());
+        final String ticket = alice.lock(name);
+        assertEquals(0, alice.append(ticket, 0, "a").value());
+        assertEquals("alice", alice.holder(name).value().identity().principal().name());
+        assertEquals("NOT_ALLOWED", bob.append(ticket, Caller.ANY_OFFSET, "b").verdict());
+        assertEquals("NOT_ALLOWED", bob.release(ticket).verdict());
+        assertEquals("LOGIN_REQUIRED", anonymous.append(ticket, Caller.ANY_OFFSET, "b").verdict());
+
+        final Reply<Void> wrong = bob.login("alice", "not her secret at all");
+        assertEquals("WRONG_CREDENTIALS", wrong.verdict());
+        assertFalse(wrong.failure().message().contains("not her secret"));
+        assertEquals("NOT_ALLOWED", bob.get(name).verdict());
+        logIn(backend, "alice");
+        assertEquals(2, backend.loginCount());
+        assertEquals("gateway", backend.unreachableServer());
+    }
+
+    @Test
+    void stopsAdmittingAChangedSecretAndBoundsItsLogins() {
+        final ClientBackend backend = start(1, SECOND_NS / 10, SECOND_NS / 10);
+        final TestConnection carol = logIn(backend, "carol");
+        assertEquals("OVERLOADED", backends.connect(backend).login("alice", SECRET).verdict());
+        setSecret("carol", "a different secret");
+        Await.until(() -> {
+            final TestConnection next = backends.connect(backend);
+            final Failure failure = next.login("carol", SECRET).failure();
+            next.caller().close();
+            return failure != null && failure.verdict().equals("WRONG_CREDENTIALS");
+        });
+        assertNull(carol.holder("still-logged-in").value());
+        carol.caller().close();
+        backends.runUntil(() -> backend.loginCount() == 0);
+    }
+
+    @Test
+    void keepsTheFenceOfALiveHolderAndServesOnePartitionWithoutTheOther() {
+        final ClientConfig config = servers.clientConfig().withCredentials("alice", SECRET);
+        final BackendLimits limits = new BackendLimits(100, 1 << 20, 1 << 20, 1, 1, 1);
+        final ClientBackend failing = backends.start(config, limits);
+        final ClientBackend backend = backends.start(config, limits);
+        final TestConnection connection = backends.connect(backend);
+        final String stayed = connection.lock(SecuredServers.nameIn(0, "stayed"));
+        final String movedName = SecuredServers.nameIn(0, "moved");
+        final String moved = backends.connect(failing).lock(movedName);
+        backends.stop(failing);
+        connection.renew(moved).value();
+        // This read follows the one with which the renewal finds that the resource has no record.
+        assertNull(connection.get(movedName).value());
+
+        final Reply<StoredRecord> delayed = backends.connect(backend).get(SecuredServers.nameIn(1, "down"));
+        assertNull(connection.get(movedName).value());
+        assertFalse(delayed.isDone());
+        for (int i = 0; i < 3 * SecuredServers.FENCES_MAX; i++) {
+            connection.release(connection.lock(SecuredServers.nameIn(0, "brief-" + i))).value();
+        }
+        assertEquals(0, connection.append(stayed, 0, "a").value());
+        assertEquals(0, connection.append(moved, 0, "a").value());
+    }
+}

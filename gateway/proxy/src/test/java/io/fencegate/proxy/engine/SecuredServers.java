@@ -1,0 +1,116 @@
+package io.fencegate.proxy.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.driver.ReservedPortBinder;
+import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.login.Credentials;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.sequencer.SequencerCluster;
+import io.fencegate.sequencer.SequencerConfig;
+import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.upkeep.Readiness;
+import io.fencegate.storage.FenceLimits;
+import io.fencegate.storage.Gateway;
+import io.fencegate.storage.GatewayConfig;
+import io.fencegate.storage.Threading;
+import io.fencegate.storage.admission.Endpoints;
+import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+
+/** A sequencer and a gateway with credentials and a small fence table, which the test kit does not offer. */
+final class SecuredServers implements AutoCloseable {
+    static final int FENCES_MAX = 16;
+
+    private static final String HOST = "127.0.0.1";
+
+    private final PortReservation ports = PortReservation.udp(HOST, 4 + MemberEndpoints.PORTS);
+    private final List<MemberEndpoints> members = List.of(MemberEndpoints.of(HOST, ports.first() + 4));
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final SequencerCluster sequencer;
+    private final MediaDriver driver;
+    private final Gateway gateway;
+
+    /** The gateway is partition 0 of 2, and the other one never runs. */
+    SecuredServers(final Path directory, final Credentials atSequencer, final Credentials atGateway)
+            throws IOException {
+        final SealKey.Source keys = SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
+        final Path aeron = directory.resolve("aeron");
+        final SequencerConfig node = SequencerConfig.embedded(members, directory.resolve("sequencer"), aeron, keys)
+                .get(0)
+                .withAdmission(new Admission(Admission.SESSIONS_MAX_DEFAULT, atSequencer, Principal.ANONYMOUS));
+        sequencer = SequencerCluster.launch(List.of(node), (member, reason, details, cause) -> failures.add(details));
+        final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
+                .aeronDirectoryName(aeron.toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .publicationTermBufferLength(1 << 20)
+                .ipcTermBufferLength(1 << 20)
+                .termBufferSparseFile(true);
+        ReservedPortBinder.install(context);
+        driver = MediaDriver.launch(WakingDriver.configure(
+                context.sharedThreadFactory(Thread::new), new LocalDriver(context.aeronDirectoryName())));
+        final Path journal = Files.createDirectories(directory.resolve("journal"));
+        final GatewayConfig config = new GatewayConfig(
+                aeron.toString(),
+                new Endpoints(true, address(0), address(1)),
+                new JournalConfig(journal, 8 << 20, 0, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT),
+                Durability.PROCESS,
+                new FenceLimits(FENCES_MAX, 4096, WireLimits.PAYLOAD_LENGTH_MAX),
+                SessionLimits.DEFAULT,
+                Threading.SHARED.withWakeUps(),
+                keys,
+                atGateway,
+                new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, 2)));
+        gateway = Gateway.launch(config, Floor.NONE, (agent, cause) -> failures.add(agent + ": " + cause));
+        Await.until(() -> sequencer.nodes().get(0).readiness() == Readiness.READY);
+    }
+
+    private String address(final int index) {
+        return HOST + ":" + (ports.first() + index);
+    }
+
+    /** Returns a name with a prefix that belongs to the given partition. */
+    static String nameIn(final int partition, final String prefix) {
+        return IntStream.range(0, 1000)
+                .mapToObj(i -> prefix + "." + i)
+                .filter(name -> Partition.indexOf(name, 2) == partition)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    ClientConfig clientConfig() {
+        return ClientConfig.of(driver.aeronDirectoryName())
+                .withSequencer(MemberEndpoints.ingressEndpoints(members))
+                .withGateway("aeron:ipc;aeron:udp?endpoint=" + address(2) + "|control=" + address(3));
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(gateway, () -> CloseHelper.closeAll(sequencer.nodes()), driver, ports);
+        assertEquals(List.of(), List.copyOf(failures));
+    }
+}

@@ -1,0 +1,96 @@
+package io.fencegate.proxy.engine;
+
+import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.Result;
+import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.testsupport.Await;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Starts the calls of one caller.
+ *
+ * @param backends runs the calls
+ * @param caller the connection's state
+ */
+record TestConnection(Backends backends, Caller caller) {
+    static final long TTL_MS = 600_000;
+
+    private <T> Reply<T> call(final Consumer<Result<T>> start) {
+        final Reply<T> reply = new Reply<>(backends);
+        start.accept(reply);
+        return reply;
+    }
+
+    Reply<Void> login(final String principal, final String secret) {
+        return call(result -> caller.login(principal, secret, result));
+    }
+
+    Reply<Acquired> acquire(final String name, final long ttlMs, final long waitMs) {
+        return call(result -> caller.acquire(name, ttlMs, waitMs, result));
+    }
+
+    /** Acquires a free lock, and returns its ticket. */
+    String lock(final String name) {
+        return acquire(name, TTL_MS, 0).value().ticket();
+    }
+
+    Reply<Renewed> renew(final String ticket) {
+        return call(result -> caller.renew(ticket, result));
+    }
+
+    Reply<Void> release(final String ticket) {
+        return call(result -> caller.release(ticket, result));
+    }
+
+    Reply<Long> append(final String ticket, final long offset, final String... payloads) {
+        final List<byte[]> bytes = Arrays.stream(payloads)
+                .map(payload -> payload.getBytes(StandardCharsets.UTF_8))
+                .toList();
+        return call(result -> caller.append(ticket, offset, bytes, result));
+    }
+
+    Reply<StoredRecord> get(final String name) {
+        return call(result -> caller.get(name, result));
+    }
+
+    Reply<List<StoredRecord>> read(final String name, final long offset, final int count, final long blockMs) {
+        return call(result -> caller.read(name, offset, count, blockMs, result));
+    }
+
+    List<String> texts(final String name) {
+        return texts(read(name, Caller.FIRST_OFFSET, Integer.MAX_VALUE, 0));
+    }
+
+    static List<String> texts(final Reply<List<StoredRecord>> page) {
+        return page.value().stream()
+                .map(record -> new String(record.payload(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    Reply<Void> trim(final String ticket, final long before) {
+        return call(result -> caller.trim(ticket, before, result));
+    }
+
+    Reply<Void> delete(final String ticket) {
+        return call(result -> caller.delete(ticket, result));
+    }
+
+    Reply<List<ResourceInfo>> list(final String prefix, final String after, final int count) {
+        return call(result -> caller.list(prefix, after, count, result));
+    }
+
+    Reply<LeaseState> holder(final String name) {
+        return call(result -> caller.holder(name, result));
+    }
+
+    void awaitWaiters(final String name, final int count) {
+        Await.until(() -> holder(name).value().waiters() == count);
+    }
+}
