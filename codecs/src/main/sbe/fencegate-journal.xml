@@ -50,7 +50,7 @@
         </composite>
         <type name="magicText" primitiveType="char" length="8" characterEncoding="US-ASCII"/>
         <type name="flag" primitiveType="uint8"/>
-        <type name="verdictCode" primitiveType="uint8" description="The gateway's verdict by its code"/>
+        <type name="verdictCode" primitiveType="uint8" description="A value of the wire schema's Verdict"/>
     </types>
 
     <!-- records of the journal -->

@@ -31,9 +31,9 @@
             <type name="length" primitiveType="uint16" maxValue="128"/>
             <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
         </composite>
-        <type name="limitValues" primitiveType="int64" length="8" description="One value for each io.fencegate.core.grant.LeaseLimit, at the index code - 1"/>
-        <type name="leaseVerdictCode" primitiveType="uint8" description="io.fencegate.core.grant.LeaseVerdict by its code"/>
-        <type name="leaseEndCode" primitiveType="uint8" description="io.fencegate.core.grant.LeaseEnd by its code"/>
+        <type name="limitValues" primitiveType="int64" length="8" description="One value for each LeaseLimit of the wire schema, at the index code - 1"/>
+        <type name="leaseVerdictCode" primitiveType="uint8" description="A value of the wire schema's LeaseVerdict"/>
+        <type name="leaseEndCode" primitiveType="uint8" description="A value of the wire schema's LeaseEnd"/>
         <type name="commandKindCode" primitiveType="uint8" description="1 acquire, 2 renew, 3 release, 4 cancel wait, 5 revoke, 6 raise floor, 7 set floor"/>
     </types>
 

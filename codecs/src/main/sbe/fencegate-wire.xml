@@ -7,6 +7,9 @@
                    description="The messages between clients, gateways and the sequencer"
                    byteOrder="littleEndian">
     <!--
+      docs/protocol.md describes the exchanges and the packed lists, and docs/protocol-encodings.md the checksums,
+      seals and logins.
+
       Rules of this schema:
       - 8-byte fields come first, then 4-byte, then smaller ones, so that every field is aligned on its own size
         when a message starts on an 8-byte boundary (the header is 8 bytes).
@@ -35,17 +38,133 @@
             <type name="length" primitiveType="uint32" maxValue="1073741824"/>
             <type name="varData" primitiveType="uint8" length="0"/>
         </composite>
-        <composite name="loginEncoding" description="A part of a login, as io.fencegate.core.login encodes it">
+        <composite name="loginEncoding" description="A part of a login; docs/protocol-encodings.md has its bytes">
             <type name="length" primitiveType="uint16" maxValue="128"/>
             <type name="varData" primitiveType="uint8" length="0"/>
         </composite>
-        <type name="verdictCode" primitiveType="uint8" description="io.fencegate.core.grant.Verdict by its code"/>
-        <type name="leaseVerdictCode" primitiveType="uint8" description="io.fencegate.core.grant.LeaseVerdict by its code"/>
-        <type name="leaseEndCode" primitiveType="uint8" description="0 unknown, 1 expired, 2 released, 3 revoked"/>
-        <type name="keyActionCode" primitiveType="uint8" description="1 add, 2 retire"/>
-        <type name="eventKindCode" primitiveType="uint8" description="1 granted, 2 renewed, 3 released, 4 expired, 5 revoked"/>
-        <type name="rightsBits" primitiveType="uint8" description="Bit mask of io.fencegate.core.access.Right: 1 acquire, 2 revoke, 4 watch, 8 operate"/>
-        <type name="limitValues" primitiveType="int64" length="8" description="One value for each io.fencegate.core.grant.LeaseLimit, at the index code - 1: leases, waitersPerResource, waiters, clients, watches, answersPerClient, answersKeptMs, watchesPerSession"/>
+        <type name="verdictCode" primitiveType="uint8" description="A value of Verdict"/>
+        <type name="leaseVerdictCode" primitiveType="uint8" description="A value of LeaseVerdict"/>
+        <type name="leaseEndCode" primitiveType="uint8" description="A value of LeaseEnd"/>
+        <type name="keyActionCode" primitiveType="uint8" description="A value of KeyAction"/>
+        <type name="eventKindCode" primitiveType="uint8" description="A value of LeaseEventKind"/>
+        <type name="rightsBits" primitiveType="uint8" description="A sum of values of Right"/>
+        <type name="limitValues" primitiveType="int64" length="8" description="One value for each LeaseLimit, at the index code - 1"/>
+
+        <!--
+          No field has one of these enums as its type, so that a decoder can read a code of a later release.
+          The SBE tool therefore generates no code for them.
+        -->
+        <enum name="Verdict" encodingType="uint8" description="The result of a gateway request; codes below 10 are successes">
+            <validValue name="ACCEPTED">1</validValue>
+            <validValue name="DUPLICATE">2</validValue>
+            <validValue name="OPENED">3</validValue>
+            <validValue name="FOUND">4</validValue>
+            <validValue name="MALFORMED">10</validValue>
+            <validValue name="RECOVERING">11</validValue>
+            <validValue name="OVERLOADED">12</validValue>
+            <validValue name="SESSION_LIMIT">13</validValue>
+            <validValue name="BAD_SEAL">20</validValue>
+            <validValue name="STALE_TOKEN">21</validValue>
+            <validValue name="NOT_OWNER">22</validValue>
+            <validValue name="TABLE_FULL">23</validValue>
+            <validValue name="STORAGE_FULL">24</validValue>
+            <validValue name="UNKNOWN_RESOURCE">25</validValue>
+            <validValue name="NOT_OPEN">26</validValue>
+            <validValue name="PAYLOAD_MISMATCH">27</validValue>
+            <validValue name="SEQUENCE_GAP">28</validValue>
+            <validValue name="TOO_LARGE">29</validValue>
+            <validValue name="CORRUPT_PAYLOAD">30</validValue>
+            <validValue name="NO_RECORD">31</validValue>
+            <validValue name="TRIMMED">32</validValue>
+            <validValue name="LOGIN_REQUIRED">33</validValue>
+            <validValue name="WRONG_CREDENTIALS">34</validValue>
+            <validValue name="NOT_ALLOWED">35</validValue>
+            <validValue name="WRONG_ISSUER">36</validValue>
+            <validValue name="WRONG_PARTITION">37</validValue>
+            <validValue name="OFFSET_MISMATCH">38</validValue>
+            <validValue name="HISTORY_CHANGED">39</validValue>
+            <validValue name="UNSUPPORTED">40</validValue>
+        </enum>
+        <enum name="LeaseVerdict" encodingType="uint8" description="The result of a sequencer command; codes up to 10 have their own messages">
+            <validValue name="GRANTED">1</validValue>
+            <validValue name="QUEUED">2</validValue>
+            <validValue name="RENEWED">3</validValue>
+            <validValue name="RELEASED">4</validValue>
+            <validValue name="REVOKED">5</validValue>
+            <validValue name="CANCELLED">6</validValue>
+            <validValue name="FLOOR_RAISED">7</validValue>
+            <validValue name="FLOOR_KEPT">8</validValue>
+            <validValue name="DENIED">10</validValue>
+            <validValue name="WAIT_TIMED_OUT">11</validValue>
+            <validValue name="LEASE_LOST">12</validValue>
+            <validValue name="WAIT_CANCELLED">13</validValue>
+            <validValue name="NOT_WAITING">14</validValue>
+            <validValue name="MALFORMED">20</validValue>
+            <validValue name="BAD_NAME">21</validValue>
+            <validValue name="TTL_OUT_OF_RANGE">22</validValue>
+            <validValue name="WAIT_OUT_OF_RANGE">23</validValue>
+            <validValue name="REQUEST_MISMATCH">24</validValue>
+            <validValue name="TOKENS_EXHAUSTED">25</validValue>
+            <validValue name="TOO_MANY_LEASES">26</validValue>
+            <validValue name="TOO_MANY_WAITERS_FOR_RESOURCE">27</validValue>
+            <validValue name="TOO_MANY_WAITERS">28</validValue>
+            <validValue name="TOO_MANY_CLIENTS">29</validValue>
+            <validValue name="REQUEST_TOO_OLD">30</validValue>
+            <validValue name="TOO_MANY_WATCHES">31</validValue>
+            <validValue name="BAD_SEAL">32</validValue>
+            <validValue name="BAD_KEY_SEAL">40</validValue>
+            <validValue name="KEYS_CHANGED">41</validValue>
+            <validValue name="KEY_LIVE">42</validValue>
+            <validValue name="KEY_NOT_LIVE">43</validValue>
+            <validValue name="TOO_MANY_KEYS">44</validValue>
+            <validValue name="LAST_KEY">45</validValue>
+            <validValue name="NOT_FOUNDED">46</validValue>
+            <validValue name="NOT_ALLOWED">50</validValue>
+            <validValue name="ACCESS_CHANGED">51</validValue>
+            <validValue name="TOO_MANY_RULES">52</validValue>
+            <validValue name="BAD_RULE">53</validValue>
+            <validValue name="LAST_OPERATOR">54</validValue>
+            <validValue name="LIMITS_CHANGED">55</validValue>
+            <validValue name="LIMIT_OUT_OF_RANGE">56</validValue>
+        </enum>
+        <enum name="LeaseEnd" encodingType="uint8" description="How a lease ended">
+            <validValue name="UNKNOWN">0</validValue>
+            <validValue name="EXPIRED">1</validValue>
+            <validValue name="RELEASED">2</validValue>
+            <validValue name="REVOKED">3</validValue>
+        </enum>
+        <enum name="LeaseEventKind" encodingType="uint8" description="What happened to a watched lease">
+            <validValue name="GRANTED">1</validValue>
+            <validValue name="RENEWED">2</validValue>
+            <validValue name="RELEASED">3</validValue>
+            <validValue name="EXPIRED">4</validValue>
+            <validValue name="REVOKED">5</validValue>
+        </enum>
+        <enum name="KeyAction" encodingType="uint8" description="A change to the live seal keys">
+            <validValue name="ADD">1</validValue>
+            <validValue name="RETIRE">2</validValue>
+        </enum>
+        <enum name="Right" encodingType="uint8" description="A right at the sequencer, as its bit in a mask">
+            <validValue name="ACQUIRE">1</validValue>
+            <validValue name="REVOKE">2</validValue>
+            <validValue name="WATCH">4</validValue>
+            <validValue name="OPERATE">8</validValue>
+        </enum>
+        <enum name="LeaseLimit" encodingType="uint8" description="A limit of the lease table">
+            <validValue name="LEASES">1</validValue>
+            <validValue name="WAITERS_PER_RESOURCE">2</validValue>
+            <validValue name="WAITERS">3</validValue>
+            <validValue name="CLIENTS">4</validValue>
+            <validValue name="WATCHES">5</validValue>
+            <validValue name="ANSWERS_PER_CLIENT">6</validValue>
+            <validValue name="ANSWERS_KEPT_MS">7</validValue>
+            <validValue name="WATCHES_PER_SESSION">8</validValue>
+        </enum>
+        <enum name="LoginRefusal" encodingType="uint8" description="Why the sequencer refuses a login">
+            <validValue name="WRONG_CREDENTIALS">1</validValue>
+            <validValue name="LOGIN_REQUIRED">2</validValue>
+            <validValue name="SESSION_LIMIT">3</validValue>
+        </enum>
     </types>
 
     <!-- client to gateway -->
@@ -95,7 +214,7 @@
     </sbe:message>
 
     <sbe:message name="Login" id="8" description="Starts a login at a gateway that requires one; sent first, or after LOGIN_REQUIRED">
-        <data name="hello" id="1" type="loginEncoding" description="LoginHello: the principal's name and a nonce"/>
+        <data name="hello" id="1" type="loginEncoding" description="A nonce and the principal's name"/>
     </sbe:message>
 
     <sbe:message name="LoginProof" id="9" description="The response to a LoginChallenge">
@@ -133,8 +252,8 @@
         <field name="length" id="5" type="int32" description="Payload bytes of the whole batch"/>
         <field name="count" id="6" type="uint16" description="Records of the whole batch"/>
         <field name="index" id="7" type="uint16" description="Of this part's first record in the batch, from 0"/>
-        <field name="flags" id="8" type="uint8" description="io.fencegate.codecs.RecordFlags of every record of the batch"/>
-        <data name="records" id="9" type="payloadEncoding" description="One or more whole records: io.fencegate.codecs.packed.AppendRecords"/>
+        <field name="flags" id="8" type="uint8" description="Of every record of the batch: 0, or 1 for a snapshot chunk, plus 2 for the first chunk and 4 for the last"/>
+        <data name="records" id="9" type="payloadEncoding" description="One or more whole records, as a packed list"/>
     </sbe:message>
 
     <sbe:message name="Trim" id="16" description="Marks a resource as kept, and gives up its records before an offset">
@@ -154,7 +273,7 @@
         <field name="lengthMax" id="6" type="int32" description="Most bytes of packed records; the first record is sent even if it is longer"/>
         <field name="countMax" id="7" type="int32" description="Most records; 0 requests only the bounds"/>
         <field name="waitMs" id="8" type="int32" description="How long to wait if there is no record to send, in milliseconds"/>
-        <field name="flags" id="9" type="uint8" description="Bit mask of io.fencegate.codecs.FetchModes: 1 linearizable, 2 without the payloads of snapshot chunks"/>
+        <field name="flags" id="9" type="uint8" description="Bit mask: 1 linearizable, 2 without the payloads of snapshot chunks"/>
         <data name="resource" id="10" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
@@ -188,7 +307,7 @@
         <field name="lastGeneration" id="6" type="int64" description="Generation of the last accepted record"/>
         <field name="lastPosition" id="7" type="int64" description="Position of the last accepted record"/>
         <field name="handle" id="8" type="int32" description="The resource's handle"/>
-        <field name="runningCrc" id="9" type="uint32" description="CRC32C over the payload CRCs of this token's records"/>
+        <field name="runningCrc" id="9" type="uint32" description="CRC32C over the payload CRCs of this token's records, each as four little-endian bytes"/>
     </sbe:message>
 
     <sbe:message name="OpenRefused" id="22" description="The open was refused; reports the grant that fences the client, if there is one">
@@ -257,7 +376,7 @@
     </sbe:message>
 
     <sbe:message name="LoginChallenge" id="30" description="The response to a Login, or the server's signature after a LoginProof">
-        <data name="challenge" id="1" type="loginEncoding" description="LoginChallenge (nonce, salt and iterations) or ServerSignature"/>
+        <data name="challenge" id="1" type="loginEncoding" description="Nonce, salt and iterations; or the server's signature"/>
     </sbe:message>
 
     <sbe:message name="LoginAccepted" id="31" description="The login succeeded; a request that was refused with LOGIN_REQUIRED may be sent again"/>
@@ -278,7 +397,7 @@
         <field name="lastPosition" id="7" type="int64" description="Position of the last accepted record"/>
         <field name="offsetBase" id="8" type="int64" description="The next offset minus sequenceLast; negative after a deletion under this token"/>
         <field name="handle" id="9" type="int32" description="The resource's handle"/>
-        <field name="runningCrc" id="10" type="uint32" description="CRC32C over the payload CRCs of this token's records"/>
+        <field name="runningCrc" id="10" type="uint32" description="CRC32C over the payload CRCs of this token's records, each as four little-endian bytes"/>
     </sbe:message>
 
     <sbe:message name="LastRecordWithOffset" id="34" description="Replaces LastRecord after UseOffsets, once the journal has offsets">
@@ -311,14 +430,14 @@
         <field name="recordOffset" id="7" type="int64" description="Offset of the first record in this message"/>
         <field name="count" id="8" type="int32" description="Records in this message"/>
         <field name="verdict" id="9" type="verdictCode" description="FOUND, or the reason for the refusal"/>
-        <data name="records" id="10" type="payloadEncoding" description="io.fencegate.codecs.packed.FetchedRecords"/>
+        <data name="records" id="10" type="payloadEncoding" description="At consecutive offsets, as a packed list"/>
     </sbe:message>
 
     <sbe:message name="Resources" id="37" description="The response to a ListResources">
         <field name="correlationId" id="1" type="int64" description="Of the ListResources"/>
         <field name="verdict" id="2" type="verdictCode" description="FOUND, or the reason for the refusal"/>
         <field name="hasMore" id="3" type="uint8" description="1 if there may be resources after this page, else 0"/>
-        <data name="entries" id="4" type="payloadEncoding" description="In byte order of the names: io.fencegate.codecs.packed.ResourceEntries"/>
+        <data name="entries" id="4" type="payloadEncoding" description="In byte order of the names, as a packed list"/>
     </sbe:message>
 
     <sbe:message name="ReplayOffset" id="38" description="The offset of the next ReplayedRecord, for a Replay that asked for offsets">
