@@ -1,0 +1,149 @@
+package io.fencegate.proxy;
+
+import io.fencegate.proxy.backend.Backend;
+import io.fencegate.proxy.connection.Connections;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.concurrent.NanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The thread that runs the sockets and the backend, so that a request crosses no thread. */
+final class EventLoop implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
+    private static final long HOUSEKEEPING_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Netty's tasks, such as the steps of many TLS handshakes, get this much of one duty cycle. */
+    private static final long TASKS_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Thread thread = new FastThreadLocalThread(this::run, "proxy-loop");
+    private final ManualIoEventLoop sockets = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final Backend backend;
+    private final Connections connections;
+    private final NanoClock clock;
+    private final Consumer<Throwable> onFailure;
+    private final PollSchedule schedule;
+    private long waitNs = PollSchedule.NO_WAIT;
+    private volatile long housekeepingNs;
+    private volatile String unreachableServer;
+    private volatile boolean isStopping;
+
+    private EventLoop(
+            final Backend backend,
+            final Connections connections,
+            final NanoClock clock,
+            final Consumer<Throwable> onFailure) {
+        this.backend = backend;
+        this.connections = connections;
+        this.clock = clock;
+        this.onFailure = onFailure;
+        housekeepingNs = clock.nanoTime();
+        unreachableServer = backend.unreachableServer();
+        schedule = new PollSchedule(backend, housekeepingNs);
+    }
+
+    /** Starts the thread, which from then on owns the backend and the connections. */
+    static EventLoop start(
+            final Backend backend,
+            final Connections connections,
+            final NanoClock clock,
+            final Consumer<Throwable> onFailure) {
+        final EventLoop loop = new EventLoop(backend, connections, clock, onFailure);
+        loop.thread.start();
+        return loop;
+    }
+
+    /** Binds an address, and returns it with the bound port. */
+    InetSocketAddress listen(final InetSocketAddress address) {
+        final ChannelFuture bound = connections.listen(sockets, address);
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        sockets.execute(() -> bound.addListener(future -> done.complete(null)));
+        CompletableFuture.anyOf(done, stopped).join();
+        if (bound.isSuccess() && bound.channel().localAddress() instanceof InetSocketAddress local) {
+            return new InetSocketAddress(address.getAddress(), local.getPort());
+        }
+        final Throwable cause = bound.cause();
+        throw new UncheckedIOException(
+                "cannot listen on proxy.listen=" + address.getHostString() + ":" + address.getPort() + ": "
+                        + (cause == null ? "the proxy has stopped" : cause.getMessage()),
+                new IOException(cause));
+    }
+
+    boolean isRunning() {
+        return !isStopping && clock.nanoTime() - housekeepingNs < STUCK_NS;
+    }
+
+    String unreachableServer() {
+        return unreachableServer;
+    }
+
+    @Override
+    public void close() {
+        isStopping = true;
+        sockets.wakeup();
+        stopped.join();
+    }
+
+    private void run() {
+        Throwable failure = null;
+        try {
+            while (!isStopping) {
+                doWork();
+            }
+            drain();
+        } catch (final Throwable thrown) {
+            failure = thrown;
+            LOG.error("the proxy stops after a failure", thrown);
+        }
+        isStopping = true;
+        try (backend) {
+            closeSockets();
+        } catch (final Throwable thrown) {
+            LOG.warn("the proxy did not close cleanly", thrown);
+        }
+        stopped.complete(null);
+        if (failure != null) {
+            onFailure.accept(failure);
+        }
+    }
+
+    private void doWork() {
+        int clientWork = sockets.run(waitNs, TASKS_NS);
+        final long nowNs = clock.nanoTime();
+        final int backendWork = backend.doWork(nowNs);
+        clientWork += connections.doWork();
+        if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
+            unreachableServer = backend.unreachableServer();
+            clientWork += connections.checkDeadlines(nowNs);
+            housekeepingNs = nowNs;
+        }
+        waitNs = schedule.idle(clientWork, backendWork, nowNs);
+    }
+
+    private void drain() {
+        connections.drain();
+        final long startNs = clock.nanoTime();
+        waitNs = PollSchedule.NO_WAIT;
+        while (!connections.isEmpty() && clock.nanoTime() - startNs < DRAIN_NS) {
+            doWork();
+        }
+    }
+
+    private void closeSockets() {
+        sockets.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        while (!sockets.isTerminated()) {
+            sockets.runNow();
+        }
+    }
+}

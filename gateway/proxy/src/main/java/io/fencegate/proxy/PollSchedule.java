@@ -1,0 +1,49 @@
+package io.fencegate.proxy;
+
+import io.fencegate.codecs.idle.SpinPhase;
+import io.fencegate.proxy.backend.Backend;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Decides how the event loop waits. A socket wakes it from the selector, but the backend has to be polled. */
+final class PollSchedule {
+    /** Makes Netty poll the sockets without waiting. */
+    static final long NO_WAIT = -1;
+
+    /** Covers a server's response, or a nearby client's next request after a reply. */
+    private static final long AWAKE_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    /** The selector cannot sleep for less than a millisecond, so a response that needs a disk is awaited by parking. */
+    private static final long PARKING_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(20);
+    private static final long WAITER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final SpinPhase spinPhase = new SpinPhase(AWAKE_NS);
+    private final Backend backend;
+    private long activeNs;
+
+    PollSchedule(final Backend backend, final long nowNs) {
+        this.backend = backend;
+        activeNs = nowNs;
+    }
+
+    /** Ends a duty cycle, perhaps with a short pause. Returns how long the next one may wait for a socket. */
+    long idle(final int clientWork, final int backendWork, final long nowNs) {
+        final boolean isAwaitingResponse = backend.isAwaitingResponse();
+        if (clientWork > 0 || (backendWork > 0 && isAwaitingResponse)) {
+            activeNs = nowNs;
+            return NO_WAIT;
+        }
+        final long waitedNs = nowNs - activeNs;
+        if (backendWork > 0 || spinPhase.tryWait(waitedNs)) {
+            return NO_WAIT;
+        }
+        if (isAwaitingResponse && waitedNs < PARKING_NS) {
+            LockSupport.parkNanos(PARK_NS);
+            return NO_WAIT;
+        }
+        return isAwaitingResponse || backend.hasWaiters() ? WAITER_POLL_NS : IDLE_POLL_NS;
+    }
+}

@@ -1,0 +1,99 @@
+package io.fencegate.proxy;
+
+import io.fencegate.proxy.backend.Backend;
+import io.fencegate.proxy.command.Commands;
+import io.fencegate.proxy.connection.ConnectionLimits;
+import io.fencegate.proxy.connection.Connections;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.tls.TlsFiles;
+import io.fencegate.proxy.tls.TlsServer;
+import io.netty.util.ResourceLeakDetector;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/** A running server that offers a {@link Backend} to Redis clients. Thread-safe. */
+public final class Proxy implements AutoCloseable {
+    static {
+        // By default Netty records a stack trace for a sample of all buffers.
+        if (System.getProperty("io.netty.leakDetection.level") == null) {
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+        }
+    }
+
+    private final ProxyCounters counters = new ProxyCounters();
+    private final TlsServer tls;
+    private final EventLoop loop;
+    private final InetSocketAddress address;
+
+    Proxy(
+            final ProxyConfig config,
+            final Backend backend,
+            final Consumer<Throwable> onFailure,
+            final NanoClock clock,
+            final long memoryMax) {
+        TlsServer startedTls = null;
+        EventLoop startedLoop = null;
+        try {
+            if (config.hasTls()) {
+                final TlsFiles files = new TlsFiles(config.tlsCertificate(), config.tlsKey(), config.tlsClientCa());
+                startedTls = new TlsServer(files, counters);
+            }
+            final ConnectionLimits limits = new ConnectionLimits(
+                    config.connections(), config.idleTimeout().toNanos(), memoryMax);
+            final Commands commands = new Commands(backend, config.loginRequired(), counters);
+            final Connections connections = new Connections(limits, commands, startedTls, counters, clock);
+            startedLoop = EventLoop.start(backend, connections, clock, onFailure);
+            address = startedLoop.listen(config.listen());
+        } catch (final RuntimeException | Error failure) {
+            CloseHelper.quietCloseAll(startedLoop == null ? backend : startedLoop, startedTls);
+            throw failure;
+        }
+        tls = startedTls;
+        loop = startedLoop;
+    }
+
+    /** Like {@link #launch(ProxyConfig, Backend, Consumer)}, but a failure is only logged. */
+    public static Proxy launch(final ProxyConfig config, final Backend backend) {
+        return launch(config, backend, failure -> {});
+    }
+
+    /**
+     * Starts to listen. The proxy owns the backend, and closes it even if this call fails.
+     *
+     * @param onFailure called at most once, on the event loop, after a failure has closed the sockets and the backend
+     * @throws IllegalArgumentException if a TLS file is unusable
+     * @throws java.io.UncheckedIOException if the address cannot be bound
+     */
+    public static Proxy launch(final ProxyConfig config, final Backend backend, final Consumer<Throwable> onFailure) {
+        return new Proxy(config, backend, onFailure, SystemNanoClock.INSTANCE, ConnectionLimits.defaultMemoryMax());
+    }
+
+    /** Returns the configured host with the bound port. */
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    public long counter(final ProxyCounter counter) {
+        return counters.get(counter);
+    }
+
+    /** Returns false once the proxy has stopped, and while its event loop is stuck. */
+    public boolean isRunning() {
+        return loop.isRunning();
+    }
+
+    /** Returns {@code "sequencer"} or {@code "gateway"} while that server is unreachable, and otherwise null. */
+    public String unreachableServer() {
+        return loop.unreachableServer();
+    }
+
+    /** Stops listening, cancels the waits, lets the running commands finish briefly, and closes everything. */
+    @Override
+    public void close() {
+        CloseHelper.closeAll(loop, tls);
+    }
+}

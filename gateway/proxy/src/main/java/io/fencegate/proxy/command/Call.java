@@ -1,0 +1,122 @@
+package io.fencegate.proxy.command;
+
+import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Result;
+import io.fencegate.proxy.resp.ReplyEncoder;
+import io.fencegate.proxy.resp.Request;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** One request, from its arrival until its reply is encoded. */
+public final class Call {
+    private final Request request;
+    private final Command command;
+    private final Runnable onDone;
+    private Outcome<?> outcome;
+    private boolean mayBlock;
+    private boolean isLast;
+
+    /** {@code onDone} runs when the reply is known, possibly inside the backend, which it must not call. */
+    public Call(final Request request, final Runnable onDone) {
+        this.request = request;
+        this.onDone = onDone;
+        command = request.arguments().isEmpty()
+                ? Command.UNKNOWN
+                : Command.named(request.arguments().get(0));
+    }
+
+    public Request request() {
+        return request;
+    }
+
+    /** Returns whether it may run beside the appends before it. */
+    public boolean isAppend() {
+        return command == Command.APPEND;
+    }
+
+    public boolean isDone() {
+        return outcome != null;
+    }
+
+    public boolean isFailed() {
+        return outcome.failure != null;
+    }
+
+    /** Returns whether it is running with {@code WAIT} or {@code BLOCK}. */
+    public boolean isBlocked() {
+        return mayBlock && !isDone();
+    }
+
+    /** Returns whether the connection closes after its reply. */
+    public boolean isLast() {
+        return isLast;
+    }
+
+    /** Returns the ticket of the lease that it acquired, or null. */
+    public String acquiredTicket() {
+        return isDone() && outcome.value instanceof Acquired acquired ? acquired.ticket() : null;
+    }
+
+    public void encodeReply(final ReplyEncoder encoder) {
+        outcome.encode(encoder);
+    }
+
+    Command command() {
+        return command;
+    }
+
+    void markBlocking(final long waitMs) {
+        mayBlock = waitMs > 0;
+    }
+
+    void markLast() {
+        isLast = true;
+    }
+
+    /** Returns the receiver of the backend's result, whose value {@code format} later encodes. */
+    <T> Result<T> result(final BiConsumer<ReplyEncoder, T> format) {
+        return new Outcome<>(format);
+    }
+
+    void reply(final Consumer<ReplyEncoder> reply) {
+        result((encoder, none) -> reply.accept(encoder)).onSuccess(null);
+    }
+
+    void fail(final Failure failure) {
+        result(null).onFailure(failure);
+    }
+
+    /** A result, which is kept until the earlier replies are encoded. */
+    private final class Outcome<T> implements Result<T> {
+        private final BiConsumer<ReplyEncoder, T> format;
+        private T value;
+        private Failure failure;
+
+        Outcome(final BiConsumer<ReplyEncoder, T> format) {
+            this.format = format;
+        }
+
+        @Override
+        public void onSuccess(final T value) {
+            this.value = value;
+            outcome = this;
+            onDone.run();
+        }
+
+        @Override
+        public void onFailure(final Failure failure) {
+            this.failure = failure;
+            outcome = this;
+            onDone.run();
+        }
+
+        void encode(final ReplyEncoder encoder) {
+            if (failure == null) {
+                format.accept(encoder, value);
+            } else {
+                encoder.error(failure);
+            }
+        }
+    }
+}

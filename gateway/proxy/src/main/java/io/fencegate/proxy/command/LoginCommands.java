@@ -1,0 +1,111 @@
+package io.fencegate.proxy.command;
+
+import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Result;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.resp.ReplyEncoder;
+
+/** {@code AUTH} and {@code HELLO}. One that fails changes neither the principal nor the protocol. */
+final class LoginCommands {
+    private static final int FAILURES_MAX = 3;
+
+    /** A shorter principal may occur in a message by chance, and hiding it would garble the message. */
+    private static final int HIDDEN_LENGTH_MIN = 8;
+
+    private final ProxyCounters counters;
+
+    LoginCommands(final ProxyCounters counters) {
+        this.counters = counters;
+    }
+
+    /** Has Redis's word for it, because Jedis sends its credentials only after that. */
+    static RefusedCommandException loginRequired() {
+        return new RefusedCommandException(
+                "NOAUTH", "this Fencegate proxy requires a login; send AUTH principal secret first");
+    }
+
+    void auth(final Session session, final Call call, final Arguments arguments) {
+        login(session, call, arguments.text(), arguments.text(), () -> call.reply(ReplyEncoder::ok));
+    }
+
+    void hello(final Session session, final Call call, final Arguments arguments) {
+        final boolean isResp3 = arguments.remaining() == 0 ? session.isResp3 : isResp3(arguments);
+        String principal = null;
+        String secret = null;
+        byte[] name = session.clientName;
+        while (arguments.remaining() > 0) {
+            if (arguments.accept("AUTH")) {
+                principal = arguments.text();
+                secret = arguments.text();
+            } else if (arguments.accept("SETNAME")) {
+                name = RedisCommands.clientName(arguments);
+            } else {
+                arguments.end();
+            }
+        }
+        final byte[] clientName = name;
+        final Runnable greet = () -> {
+            session.isResp3 = isResp3;
+            session.clientName = clientName;
+            call.reply(out -> greeting(out, session));
+        };
+        if (principal != null) {
+            login(session, call, principal, secret, greet);
+        } else if (session.needsLogin) {
+            throw loginRequired();
+        } else {
+            greet.run();
+        }
+    }
+
+    private void login(
+            final Session session, final Call call, final String principal, final String secret, final Runnable then) {
+        session.caller().login(principal, secret, new Result<>() {
+            @Override
+            public void onSuccess(final Void none) {
+                session.needsLogin = false;
+                then.run();
+            }
+
+            @Override
+            public void onFailure(final Failure failure) {
+                counters.increment(ProxyCounter.LOGIN_FAILURES);
+                if (++session.loginFailures >= FAILURES_MAX) {
+                    call.markLast();
+                }
+                call.fail(withoutPrincipal(failure, principal));
+            }
+        });
+    }
+
+    /** A client that swaps the two arguments sends its secret as the principal. */
+    private static Failure withoutPrincipal(final Failure failure, final String principal) {
+        if (failure.verdict().equals("WRONG_CREDENTIALS")) {
+            return new Failure(failure.verdict(), "the login failed; check the principal and the secret");
+        }
+        final boolean mayBeSecret = principal.length() >= HIDDEN_LENGTH_MIN && failure.message().contains(principal);
+        return mayBeSecret ? new Failure(failure.verdict(), failure.message().replace(principal, "***")) : failure;
+    }
+
+    private static boolean isResp3(final Arguments arguments) {
+        if (arguments.accept("3")) {
+            return true;
+        }
+        if (arguments.accept("2")) {
+            return false;
+        }
+        throw new RefusedCommandException("NOPROTO", "unsupported protocol version; use 2 or 3");
+    }
+
+    private static void greeting(final ReplyEncoder out, final Session session) {
+        out.map(7);
+        out.text("server").text(RedisCommands.SERVER_NAME);
+        out.text("version").text(RedisCommands.REDIS_VERSION);
+        out.text("proto").integer(session.isResp3 ? 3 : 2);
+        out.text("id").integer(session.id);
+        out.text("mode").text("standalone");
+        out.text("role").text("master");
+        out.text("modules").array(0);
+    }
+}

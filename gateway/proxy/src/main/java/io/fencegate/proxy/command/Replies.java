@@ -1,0 +1,95 @@
+package io.fencegate.proxy.command;
+
+import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.proxy.resp.ReplyEncoder;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The replies of the {@code FG} commands. Map keys are the field names of the CLI's JSON. */
+final class Replies {
+    private Replies() {}
+
+    static void ok(final ReplyEncoder out, final Void none) {
+        out.ok();
+    }
+
+    static void offset(final ReplyEncoder out, final Long offset) {
+        out.integer(offset);
+    }
+
+    static void acquired(final ReplyEncoder out, final Acquired lease) {
+        if (lease == null) {
+            out.nil();
+        } else {
+            out.array(3).text(lease.ticket()).token(lease.token()).integer(lease.nextOffset());
+        }
+    }
+
+    static void renewed(final ReplyEncoder out, final Renewed lease) {
+        out.array(2).integer(lease.remainingMs()).text(lease.ticket());
+    }
+
+    static void storedRecord(final ReplyEncoder out, final StoredRecord stored) {
+        if (stored == null) {
+            out.nil();
+        } else {
+            out.array(3).integer(stored.offset()).token(stored.token()).bytes(stored.payload());
+        }
+    }
+
+    static void storedRecords(final ReplyEncoder out, final List<StoredRecord> records) {
+        out.array(records.size());
+        for (final StoredRecord stored : records) {
+            storedRecord(out, stored);
+        }
+    }
+
+    static void page(final ReplyEncoder out, final List<ResourceInfo> resources, final int pageSize) {
+        out.array(2);
+        if (resources.size() < pageSize) {
+            out.nil();
+        } else {
+            out.text(resources.get(resources.size() - 1).name());
+        }
+        out.array(resources.size());
+        for (final ResourceInfo resource : resources) {
+            resource(out, resource);
+        }
+    }
+
+    static void holder(final ReplyEncoder out, final LeaseState lease) {
+        if (lease == null) {
+            out.nil();
+            return;
+        }
+        out.map(8);
+        out.text("resource").text(lease.resource());
+        out.text("token").token(lease.token());
+        out.text("clientId").text(HexFormat.of().toHexDigits(lease.holder()));
+        out.text("ttlMs").integer(lease.ttlMs());
+        out.text("remainingMs").integer(lease.remainingMs());
+        out.text("waiters").integer(lease.waiters());
+        out.text("label").text(lease.identity().label());
+        out.text("principal").text(lease.identity().principal().name());
+    }
+
+    private static void resource(final ReplyEncoder out, final ResourceInfo resource) {
+        final boolean isTimeKnown = resource.lastWriteNs() != 0;
+        out.map(isTimeKnown ? 7 : 6);
+        out.text("resource").text(resource.name());
+        out.text("firstOffset").integer(resource.firstOffset());
+        out.text("nextOffset").integer(resource.nextOffset());
+        out.text("bytes").integer(resource.bytes());
+        out.text("kept").integer(resource.isKept() ? 1 : 0);
+        out.text("fenceToken").token(resource.fenceToken());
+        if (isTimeKnown) {
+            final Instant lastWrite = Instant.ofEpochSecond(0, resource.lastWriteNs());
+            out.text("lastWrite").text(lastWrite.toString());
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.fencegate.proxy.command;
+
+import io.fencegate.proxy.backend.Caller;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** What a connection's earlier commands have set. */
+public final class Session {
+    /** No valid ticket is longer, so an idle connection keeps little. */
+    private static final int CACHED_TICKET_LENGTH_MAX = 512;
+
+    final long id;
+    boolean isResp3;
+    boolean needsLogin;
+    boolean isInTransaction;
+    int loginFailures;
+    byte[] clientName;
+
+    private final Caller caller;
+    private byte[] ticketBytes;
+    private String ticket;
+
+    Session(final long id, final Caller caller, final boolean needsLogin) {
+        this.id = id;
+        this.caller = caller;
+        this.needsLogin = needsLogin;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public boolean isResp3() {
+        return isResp3;
+    }
+
+    /** Returns whether a login is required and has not succeeded yet. */
+    public boolean needsLogin() {
+        return needsLogin;
+    }
+
+    /** Decodes a ticket. A repeated one gives the same string, which the backend need not hash or compare again. */
+    String ticket(final byte[] bytes) {
+        if (Arrays.equals(bytes, ticketBytes)) {
+            return ticket;
+        }
+        final String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (bytes.length <= CACHED_TICKET_LENGTH_MAX) {
+            ticketBytes = bytes;
+            ticket = text;
+        }
+        return text;
+    }
+}

@@ -1,0 +1,61 @@
+package io.fencegate.proxy.connection;
+
+import io.fencegate.proxy.command.Call;
+import java.util.ArrayDeque;
+
+/** A connection's calls in request order. Consecutive appends run together, and any other call runs alone. */
+final class Pipeline {
+    private final ArrayDeque<Call> waiting = new ArrayDeque<>(1);
+    private final ArrayDeque<Call> running = new ArrayDeque<>(1);
+    private long memory;
+
+    void add(final Call call) {
+        waiting.add(call);
+        memory += call.request().memory();
+    }
+
+    /** Returns the next call if it may start now, and from then on counts it as running. Otherwise returns null. */
+    Call startNext() {
+        final Call next = waiting.peek();
+        if (next == null || !(running.isEmpty() || (next.isAppend() && running.peek().isAppend()))) {
+            return null;
+        }
+        running.add(waiting.remove());
+        return next;
+    }
+
+    /** Removes and returns the oldest call if it is done. Otherwise returns null. */
+    Call pollDone() {
+        if (running.isEmpty() || !running.peek().isDone()) {
+            return null;
+        }
+        final Call call = running.remove();
+        memory -= call.request().memory();
+        return call;
+    }
+
+    int depth() {
+        return waiting.size() + running.size();
+    }
+
+    long memory() {
+        return memory;
+    }
+
+    boolean isRunning() {
+        return !running.isEmpty();
+    }
+
+    boolean isBlocked() {
+        return isRunning() && running.peek().isBlocked();
+    }
+
+    /** Drops all calls. Returns the ticket of a lease that one of them has acquired, or null. */
+    String clear() {
+        final String ticket = isRunning() ? running.peek().acquiredTicket() : null;
+        waiting.clear();
+        running.clear();
+        memory = 0;
+        return ticket;
+    }
+}

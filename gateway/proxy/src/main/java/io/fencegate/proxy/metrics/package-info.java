@@ -1,0 +1,2 @@
+/** Internal: the proxy's counters. */
+package io.fencegate.proxy.metrics;
