@@ -1,0 +1,205 @@
+package io.fencegate.proxy;
+
+import static io.fencegate.proxy.FakeBackend.SECRET;
+import static io.fencegate.proxy.RawClient.encode;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Ticket;
+import io.fencegate.proxy.FakeBackend.Pending;
+import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.StoredRecord;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each command's call of the backend, its reply in both protocols, and the order within a pipeline. */
+class CommandsTest extends ProxyFixture {
+    private static final String TICKET = Ticket.format(new Grant("orders", 7, 9, 1000, 11));
+
+    private RawClient client;
+
+    @BeforeEach
+    void connectToProxy() throws IOException {
+        launch();
+        client = connect();
+    }
+
+    @Test
+    void leaseCommands() throws IOException {
+        assertEquals(
+                "['t' '9223372036854775807' :4]",
+                run("fg.acquire a 500 wait 20", "acquire a 500 20", new Acquired("t", Long.MAX_VALUE, 4)));
+        assertEquals("$-1", run("FG.ACQUIRE a 500", "acquire a 500 0", null));
+        assertEquals("[:499 'u']", run("FG.RENEW t", "renew t", new Renewed(499, "u")));
+        assertEquals("+OK", run("FG.RELEASE u", "release u", null));
+        assertEquals(
+                "['resource' 'a' 'token' '7' 'clientId' '00000000000000ff' 'ttlMs' :500 'remainingMs' :40 'waiters' :2"
+                        + " 'label' '' 'principal' '']",
+                run("FG.HOLDER a", "holder a", new LeaseState("a", 255, 7, 500, 40, 2)));
+    }
+
+    @Test
+    void logCommands() throws IOException {
+        final StoredRecord stored = new StoredRecord(3, 7, new byte[] {'\r', '\n', 0, -1});
+        final String reply = "[:3 '7' '\r\n\0\u00ff']";
+        assertEquals(":0", run("FG.APPEND t 0 \r\n\0\u00ff b", "append t 0 [\r\n\0\u00ff, b]", 0L));
+        assertEquals(":12", run("FG.APPEND t * c", "append t -1 [c]", 12L));
+        assertEquals(reply, run("FG.GET a", "get a", stored));
+        assertEquals("[" + reply + "]", run("FG.READ a 3 BLOCK 9 COUNT 2", "read a 3 2 9", List.of(stored)));
+        assertEquals("[]", run("FG.READ a first", "read a -2 100 0", List.of()));
+        assertEquals("[]", run("FG.READ a next", "read a -3 100 0", List.of()));
+        assertEquals("+OK", run("FG.TRIM t 2", "trim t 2", null));
+        assertEquals("+OK", run("FG.DELETE t", "delete t", null));
+    }
+
+    @Test
+    void resp3HasMapsAndItsOwnNull() throws IOException {
+        final String hello = client.call("HELLO", "3", "SETNAME", "me");
+        assertTrue(hello.startsWith("{'server' 'fencegate' 'version' '6.0.0' 'proto' :3 "), hello);
+        assertEquals("'me'", client.call("CLIENT", "GETNAME"));
+        assertEquals("_", run("FG.GET a", "get a", null));
+        final List<ResourceInfo> page = List.of(new ResourceInfo("\u00e9", 1, 2, 3, 4, 1_000_000_000, true));
+        final String resources = "[{'resource' '\u00c3\u00a9' 'firstOffset' :1 'nextOffset' :2 'bytes' :3 'kept' :1"
+                + " 'fenceToken' '4' 'lastWrite' '1970-01-01T00:00:01Z'}]";
+        assertEquals("['\u00c3\u00a9' " + resources + "]", run("FG.LIST COUNT 1", "list   1", page));
+        assertEquals("[_ " + resources + "]", run("FG.LIST COUNT AFTER b", "list COUNT b 100", page));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "PING|+PONG",
+                "PING a|'a'",
+                "ECHO a|'a'",
+                "SELECT 0|+OK",
+                "CLIENT SETINFO LIB-NAME x|+OK",
+                "CLIENT ID|:1",
+                "CLIENT GETNAME|$-1",
+                "COMMAND COUNT|:19",
+                "COMMAND DOCS|[]",
+                "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
+            })
+    void whatStockClientsSend(final String command, final String reply) throws IOException {
+        assertEquals(reply, client.write(command + "\r\n").reply());
+    }
+
+    @Test
+    void infoSaysThatTheServerIsReady() throws IOException {
+        assertTrue(client.call("INFO").contains("\r\nloading:0\r\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SET a b, ERR",
+        "CLIENT KILL, ERR",
+        "HELLO 4, NOPROTO",
+        "SELECT 1, UNSUPPORTED",
+        "FG.GET, MALFORMED",
+        "FG.ACQUIRE a -1, MALFORMED",
+        "FG.ACQUIRE a 9223372036854775808, MALFORMED",
+        "FG.ACQUIRE a 18446744073709551617, MALFORMED",
+        "FG.ACQUIRE a 1 WAIT, MALFORMED",
+        "FG.APPEND t -1 a, MALFORMED",
+        "FG.READ a 0 COUNT 0, MALFORMED",
+        "FG.READ a 0 COUNT 4294967297, MALFORMED",
+        "FG.LIST a b, MALFORMED",
+        "FG.GET a\u00ff, BAD_NAME",
+        "FG.LIST \u00ed\u00a0\u0080, BAD_NAME"
+    })
+    void aRefusalLeavesTheConnectionUsable(final String command, final String verdict) throws IOException {
+        client.send(command.split(" ")).expectError(verdict);
+        assertEquals("+PONG", client.call("PING"));
+        assertTrue(backend.calls.isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "?",
+                "AUTH ?",
+                "AUTH ? alice",
+                "HELLO ?",
+                "HELLO 3 ?",
+                "HELLO 3 AUTH ? alice",
+                "CLIENT ?",
+                "FG.ACQUIRE a ?",
+                "FG.ACQUIRE ? 1000",
+                "FG.APPEND a ? b",
+                "FG.READ ? 0",
+                "FG.READ a 0 ?",
+                "FG.LIST ?"
+            })
+    void noErrorRepeatsAMisplacedTicket(final String command) throws IOException {
+        final String reply = client.call(command.replace("?", TICKET).split(" "));
+        assertTrue(reply.startsWith("-") && !reply.contains("fg1"), reply);
+    }
+
+    @Test
+    void anErrorIsOneLine() throws IOException {
+        client.send("FG.GET", "a");
+        backend.expect("get a").fail("NOT_ALLOWED", "a\r\n+OK");
+        assertEquals("-NOT_ALLOWED a  +OK", client.reply());
+    }
+
+    @Test
+    void aFailedHelloKeepsTheProtocol() throws IOException {
+        client.send("HELLO", "3", "AUTH", "alice", "wrong").expectError("WRONG_CREDENTIALS");
+        assertEquals("$-1", client.call("CLIENT", "GETNAME"));
+        assertTrue(client.call("HELLO", "3", "AUTH", "alice", SECRET).startsWith("{"));
+    }
+
+    @Test
+    void appendsRunTogetherAndReplyInOrder() throws IOException {
+        client.write("FG.APPEND t * a\nFG.APPEND u * b\nFG.RELEASE t\nFG.APPEND u * c\nPING\n");
+        final Pending first = backend.expect("append t -1 [a]");
+        backend.expect("append u -1 [b]").succeed(2L);
+        backend.awaitDutyCycle();
+        assertTrue(backend.calls.isEmpty());
+        first.succeed(1L);
+        assertEquals(":1", client.reply());
+        assertEquals(":2", client.reply());
+        final Pending release = backend.expect("release t");
+        backend.awaitDutyCycle();
+        assertTrue(backend.calls.isEmpty());
+        release.succeed(null);
+        backend.expect("append u -1 [c]").succeed(3L);
+        assertEquals(List.of("+OK", ":3", "+PONG"), List.of(client.reply(), client.reply(), client.reply()));
+    }
+
+    @Test
+    void aTransactionStoresNothing() throws IOException {
+        client.write("MULTI\nFG.APPEND t * a\nEXEC\n");
+        for (int i = 0; i < 3; i++) {
+            client.expectError("UNSUPPORTED");
+        }
+        assertEquals(":0", run("FG.APPEND t * b", "append t -1 [b]", 0L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUIT, +OK", "POST / HTTP/1.1, -MALFORMED", "Host: localhost, -MALFORMED", "*x, -MALFORMED"})
+    void someRequestsCloseAfterTheEarlierReplies(final String request, final String reply) throws IOException {
+        client.write(encode("FG.APPEND", "t", "*", "a") + request + "\r\n" + encode("FG.DELETE", "t"));
+        backend.expect("append t -1 [a]").succeed(0L);
+        assertEquals(":0", client.reply());
+        assertTrue(client.reply().startsWith(reply));
+        client.expectEnd();
+        assertTrue(backend.calls.isEmpty());
+    }
+
+    private String run(final String command, final String call, final Object value) throws IOException {
+        client.send(command.split(" "));
+        backend.expect(call).succeed(value);
+        return client.reply();
+    }
+}
