@@ -61,6 +61,7 @@ class FuzzTest {
             Map.entry(EventFuzz.class, EventFuzz::fuzzerTestOneInput),
             Map.entry(IngressFuzz.class, IngressFuzz::fuzzerTestOneInput),
             Map.entry(MemberStatusFuzz.class, MemberStatusFuzz::fuzzerTestOneInput),
+            Map.entry(RespFuzz.class, RespFuzz::fuzzerTestOneInput),
             Map.entry(TicketFuzz.class, TicketFuzz::fuzzerTestOneInput),
             Map.entry(FileFuzz.class, FileFuzz::fuzzerTestOneInput),
             Map.entry(ConfigurationFuzz.class, ConfigurationFuzz::fuzzerTestOneInput));
