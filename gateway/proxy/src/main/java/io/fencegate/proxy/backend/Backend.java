@@ -1,6 +1,8 @@
 package io.fencegate.proxy.backend;
 
-/** The proxy's sessions with the sequencer and the gateways. Only the proxy's event loop uses it, and it never blocks. */
+/**
+ * The proxy's sessions with the sequencer and the gateways. Only the proxy's event loop uses it, and it never blocks.
+ */
 public interface Backend extends AutoCloseable {
     /** Returns the state of a new connection, which has not logged in. */
     Caller newCaller();

@@ -8,8 +8,8 @@ import java.util.List;
  * The calls of one connection, which run with its principal's rights. They check names, tickets and ranges themselves,
  * and report every failure through the result.
  *
- * <p>Several appends may be in progress at once, and those with the same ticket are stored in call order. Any other call
- * starts only when none is in progress, and none starts before it has its result.
+ * <p>Several appends may be in progress at once, and those with the same ticket are stored in call order. Any other
+ * call starts only when none is in progress, and none starts before it has its result.
  */
 public interface Caller {
     /** The offset of an append that has no condition. */

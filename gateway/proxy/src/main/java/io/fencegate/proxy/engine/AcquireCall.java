@@ -18,8 +18,8 @@ import io.fencegate.proxy.backend.Result;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Acquires a lease and raises its fence. If the gateway refuses the token as too low, it heals the lease. A lease that it
- * does not report is released, and one that ran out before its fence was raised is acquired again.
+ * Acquires a lease and raises its fence. If the gateway refuses the token as too low, it heals the lease. A lease that
+ * it does not report is released, and one that ran out before its fence was raised is acquired again.
  */
 final class AcquireCall extends Call<Acquired> {
     private static final int ATTEMPTS_MAX = 3;

@@ -16,8 +16,8 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends records. One without an offset is sent again only if it is certainly not stored. One with an offset may always be
- * sent again, and its refusal is checked against the log, since it may repeat an append that has succeeded.
+ * Appends records. One without an offset is sent again only if it is certainly not stored. One with an offset may
+ * always be sent again, and its refusal is checked against the log, since it may repeat an append that has succeeded.
  */
 final class AppendCall extends WriterCall<Long> {
     /** Stands for the objects of a call, so that empty payloads count too. */
@@ -103,8 +103,8 @@ final class AppendCall extends WriterCall<Long> {
             final Result<Boolean> check = new Callbacks<>(isStored -> onChecked(isStored, cause), this::fail);
             new RepeatCheck(session, grant, offset, payloads, Failures.of(cause).verdict(), check).start();
         } else if (doubt != null) {
-            final String reason = doubt + ", and its retry failed with "
-                    + Failures.of(cause).verdict();
+            final String reason =
+                    doubt + ", and its retry failed with " + Failures.of(cause).verdict();
             fail(Failures.inDoubt("append", grant, reason, "Repeat it with the same offset."));
         } else {
             fail(cause);

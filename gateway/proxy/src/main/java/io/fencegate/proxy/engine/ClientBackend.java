@@ -16,8 +16,8 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * The backend on the polling client. Connections that have not logged in share a client with the proxy's own settings,
- * and the others one for each principal. A duty cycle polls the clients, and then runs the calls that have a response or
- * a due timer.
+ * and the others one for each principal. A duty cycle polls the clients, and then runs the calls that have a response
+ * or a due timer.
  */
 public final class ClientBackend implements Backend {
     private static final long FIRST_LOGIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
@@ -41,8 +41,8 @@ public final class ClientBackend implements Backend {
     }
 
     /**
-     * Creates a backend, even if the media driver or the servers are down. With credentials in the settings, it waits up
-     * to three seconds for its login.
+     * Creates a backend, even if the media driver or the servers are down. With credentials in the settings, it waits
+     * up to three seconds for its login.
      *
      * @throws IllegalArgumentException if the settings lack the sequencer or the gateway, or a channel is malformed
      */
@@ -57,9 +57,7 @@ public final class ClientBackend implements Backend {
         }
         final ClientBackend backend = new ClientBackend(config, limits);
         // The first duty cycle connects to the media drivers, which the event loop should not have to do.
-        backend.runWhile(
-                () -> config.login().principal().isNamed() && !backend.hasLoggedIn(),
-                FIRST_LOGIN_TIMEOUT_NS);
+        backend.runWhile(() -> config.login().principal().isNamed() && !backend.hasLoggedIn(), FIRST_LOGIN_TIMEOUT_NS);
         backend.isStarted = true;
         return backend;
     }
@@ -103,6 +101,10 @@ public final class ClientBackend implements Backend {
     @Override
     public String unreachableServer() {
         return monitor.unreachableServer();
+    }
+
+    Session ownSession() {
+        return own;
     }
 
     int writerCount() {

@@ -141,7 +141,8 @@ final class ClientCaller implements Caller {
     }
 
     @Override
-    public void list(final String prefix, final String after, final int count, final Result<List<ResourceInfo>> result) {
+    public void list(
+            final String prefix, final String after, final int count, final Result<List<ResourceInfo>> result) {
         if (!prefix.isEmpty() && !ResourceName.isValid(prefix)) {
             result.onFailure(Failures.badName("prefix"));
         } else if (!after.isEmpty() && !ResourceName.isValid(after)) {

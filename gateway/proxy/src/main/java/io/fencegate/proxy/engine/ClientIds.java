@@ -13,11 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Lends client IDs to the acquires of one principal. A holder that acquires again gets its own grant, so an acquire never
- * gets an ID that is acquiring, or that may hold its name.
+ * Lends client IDs to the acquires of one principal. A holder that acquires again gets its own grant, so an acquire
+ * never gets an ID that is acquiring, or that may hold its name.
  *
- * <p>IDs are reused, because the sequencer tracks a limited number. One without leases is preferred: a renewal at another
- * proxy redirects its ID's grants there, and a waiter then learns of its grant only when it repeats the acquire.
+ * <p>IDs are reused, because the sequencer tracks a limited number. One without leases is preferred: a renewal at
+ * another proxy redirects its ID's grants there, and a waiter then learns of its grant only when it repeats the
+ * acquire.
  */
 final class ClientIds {
     /** From this many IDs on, one that holds other names is preferred to a new one. */

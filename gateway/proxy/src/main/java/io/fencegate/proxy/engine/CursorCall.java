@@ -9,8 +9,8 @@ import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 
 /**
- * A call that reads a resource by offset, without the chunks of snapshots. It takes the records as each response arrives,
- * so that it fetches no more than it needs, and counts its memory against the budget of all reads.
+ * A call that reads a resource by offset, without the chunks of snapshots. It takes the records as each response
+ * arrives, so that it fetches no more than it needs, and counts its memory against the budget of all reads.
  *
  * @param <T> the value of a success
  */

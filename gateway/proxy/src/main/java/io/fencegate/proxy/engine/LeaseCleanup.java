@@ -42,17 +42,13 @@ final class LeaseCleanup {
     /** Cleans up after an acquire that has timed out. */
     void cancel(final LeaseCommand acquire) {
         final String name = acquire.resource();
-        call(
-                CommandKind.CANCEL_WAIT,
-                name,
-                request -> LeaseCommand.cancelWait(request, acquire),
-                response -> {
-                    if (response.verdict() == LeaseVerdict.CANCELLED) {
-                        finish(true);
-                    } else {
-                        releaseIfHeld(name);
-                    }
-                });
+        call(CommandKind.CANCEL_WAIT, name, request -> LeaseCommand.cancelWait(request, acquire), response -> {
+            if (response.verdict() == LeaseVerdict.CANCELLED) {
+                finish(true);
+            } else {
+                releaseIfHeld(name);
+            }
+        });
     }
 
     /** An acquire never shortens a lease, and needs no other right than the first one did. */

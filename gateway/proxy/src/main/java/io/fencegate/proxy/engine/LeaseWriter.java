@@ -14,8 +14,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs all of a principal's writes under one token, on a {@link WriterSession} that it replaces as needed: after another
- * process has used the ticket, after a timeout, and for a ticket with another seal, which only the gateway can verify.
+ * Runs all of a principal's writes under one token, on a {@link WriterSession} that it replaces as needed: after
+ * another process has used the ticket, after a timeout, and for a ticket with another seal, which only the gateway can
+ * verify.
  *
  * <p>An idle session is closed after a while. If the resource has no record, it stays open for as long as the lease may
  * live, because the gateway could otherwise reclaim the fence.
@@ -79,7 +80,7 @@ final class LeaseWriter extends Task {
         }
         final boolean isOutermost = session.thread.enter();
         try {
-            queue.offer(writer, gateway, session.writers.view);
+            queue.fillWindow(writer, gateway, session.writers.view);
         } finally {
             session.thread.exit(isOutermost);
         }
@@ -196,7 +197,7 @@ final class LeaseWriter extends Task {
 
     private void openAndOffer(final long nowNs) {
         if (writer != null) {
-            queue.offer(writer, gateway, session.writers.view);
+            queue.fillWindow(writer, gateway, session.writers.view);
             writer.recycleWindow();
         }
         final WriterCall<?> next = queue.next();

@@ -12,8 +12,8 @@ final class LoginCheck {
     private LoginCheck() {}
 
     /**
-     * Returns a client that the sequencer and at least one gateway have admitted, and that none has refused. A partition that
-     * is down checks the login when it is back.
+     * Returns a client that the sequencer and at least one gateway have admitted, and that none has refused. A
+     * partition that is down checks the login when it is back.
      *
      * @throws FencegateException if a server refuses, or does not respond in time
      */

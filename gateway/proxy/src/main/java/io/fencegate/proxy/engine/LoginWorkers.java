@@ -46,7 +46,9 @@ final class LoginWorkers implements AutoCloseable {
         }
     }
 
-    /** Derives a key at once, unless the caller is the event loop. That happens after a credentials file has changed. */
+    /**
+     * Derives a key at once, unless the caller is the event loop. That happens after a credentials file has changed.
+     */
     void derive(final Runnable derivation) {
         if (Thread.currentThread() instanceof Worker) {
             derivation.run();

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads a page of records. A blocked read follows the resource, and ends with a linearizable fetch, because a dead gateway
- * is as silent as one without new records.
+ * Reads a page of records. A blocked read follows the resource, and ends with a linearizable fetch, because a dead
+ * gateway is as silent as one without new records.
  */
 final class ReadCall extends CursorCall<List<StoredRecord>> {
     private static final int PAGE_LENGTH = 1 << 20;
@@ -92,7 +92,10 @@ final class ReadCall extends CursorCall<List<StoredRecord>> {
             isFollowing = false;
             setWaiting(false);
             deadlineNs = Math.min(deadlineNs, nowNs + context.callTimeoutNs);
-            fetch(new LogPosition(cursor.offsetToDeliver(), cursor.incarnation(), 0, 0, cursor.gateway()), false, count);
+            fetch(
+                    new LogPosition(cursor.offsetToDeliver(), cursor.incarnation(), 0, 0, cursor.gateway()),
+                    false,
+                    count);
         }
         wakeBy(isFollowing ? Math.min(blockEndNs, deadlineNs) : deadlineNs);
     }

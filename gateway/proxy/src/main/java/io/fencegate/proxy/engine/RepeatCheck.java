@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds out whether a refused append repeats one that has succeeded: whether the records at its offset have its token and
- * its payloads. It fails with {@code IN_DOUBT} if they cannot be read.
+ * Finds out whether a refused append repeats one that has succeeded: whether the records at its offset have its token
+ * and its payloads. It fails with {@code IN_DOUBT} if they cannot be read.
  */
 final class RepeatCheck extends CursorCall<Boolean> {
     private final Grant grant;

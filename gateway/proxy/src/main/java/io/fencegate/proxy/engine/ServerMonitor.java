@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the proxy's own client connected, to see whether the servers are reachable. A server that refuses it for lack of a
- * login is reachable too, and is asked again only now and then.
+ * Keeps the proxy's own client connected, to see whether the servers are reachable. A server that refuses it for lack
+ * of a login is reachable too, and is asked again only now and then.
  */
 final class ServerMonitor {
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);

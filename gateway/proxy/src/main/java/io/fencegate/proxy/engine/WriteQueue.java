@@ -58,7 +58,7 @@ final class WriteQueue {
     }
 
     /** Offers the waiting calls while there is room, up to the first that has another grant than the writer. */
-    void offer(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
+    void fillWindow(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
         // An offer after an unseen refusal would overtake the calls that have to wait again.
         while (offered.size() < offeredMax
                 && !writer.window().hasAnswer()
@@ -111,9 +111,8 @@ final class WriteQueue {
             return call.onInDoubt("the gateway did not respond in time");
         }
         if (outcome == WriteOutcome.IN_DOUBT) {
-            final Object reason = verdict == null || verdict.isSuccess()
-                    ? writer.life().stopReason()
-                    : verdict;
+            final Object reason =
+                    verdict == null || verdict.isSuccess() ? writer.life().stopReason() : verdict;
             return call.onInDoubt("its response was lost and the writer could not resume (" + reason + ")");
         }
         if (!writer.life().isActive() || verdict == Verdict.SEQUENCE_GAP || verdict == Verdict.PAYLOAD_MISMATCH) {

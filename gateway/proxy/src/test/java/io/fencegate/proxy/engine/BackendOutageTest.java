@@ -107,28 +107,16 @@ class BackendOutageTest {
     }
 
     @Test
-    void neverRepeatsAnAppendWithoutAnOffsetThatIsInDoubt() {
-        final String plain = lock("plain");
-        final String conditional = lock("conditional");
-        // The backend is not polled, so it sends to a session that has ended.
+    void reportsARestoredGatewayOnceAndHealsNewLeases() {
+        final String ticket = lock("restored");
+        final long token = Ticket.parse(ticket).token();
+        retry(() -> connect().append(ticket, 0, "a"));
         servers.stopGateway();
-        final Reply<Long> unanswered = connect().append(plain, ANY, "a");
-        final Reply<Long> repeatable = connect().append(conditional, 0, "a");
-        assertTrue(Set.of("IN_DOUBT", "UNREACHABLE").contains(unanswered.verdict()));
-        assertTrue(Set.of("IN_DOUBT", "UNREACHABLE").contains(repeatable.verdict()));
-
-        servers.startGateway();
-        assertEquals(0, retry(() -> connect().append(conditional, 0, "a")));
-        assertEquals(0, retry(() -> connect().append(plain, 0, "b")));
-    }
-
-    @Test
-    void recognisesARepeatAndHealsBelowANewTokenFloor() {
-        final String conditional = lock("fenced-conditional");
-        final long token = Ticket.parse(conditional).token();
-        retry(() -> connect().append(conditional, 0, "a"));
+        backends.runUntil(() -> backend.unreachableServer() != null);
         servers.restartGateway(token + 1_000_000);
-        assertEquals(0, retry(() -> connect().append(conditional, 0, "a")));
+        awaitServers();
+        assertEquals("GATEWAY_WENT_BACK", connect().append(ticket, ANY, "b").verdict());
+        assertEquals(0, retry(() -> connect().append(ticket, 0, "a")));
 
         // The sequencer's tokens are below the new floor until a lease is healed.
         final Acquired healed = retry(() -> connect().acquire("healed", TTL_MS, TTL_MS));
@@ -140,8 +128,8 @@ class BackendOutageTest {
     void failsClearlyWhileTheSequencerIsDown() {
         final String ticket = lock("held");
         servers.stopSequencer();
-        final List<Reply<?>> calls = new ArrayList<>(
-                List.of(connect().renew(ticket), connect().holder("held")));
+        final List<Reply<?>> calls =
+                new ArrayList<>(List.of(connect().renew(ticket), connect().holder("held")));
         IntStream.range(0, 300).forEach(i -> calls.add(connect().acquire("free-" + i, TTL_MS, 0)));
         assertEquals(0, retry(() -> connect().append(ticket, 0, "a")));
         calls.forEach(reply -> assertEquals("UNREACHABLE", reply.verdict()));
@@ -161,7 +149,10 @@ class BackendOutageTest {
                 .withGateway("aeron:ipc")
                 .withTimeouts(timeoutNs, timeoutNs, timeoutNs));
         assertEquals("sequencer", alone.unreachableServer());
-        assertEquals("UNREACHABLE", backends.connect(alone).acquire("a", TTL_MS, 0).verdict());
-        assertEquals("UNREACHABLE", backends.connect(alone).login("alice", "a long enough secret").verdict());
+        assertEquals(
+                "UNREACHABLE", backends.connect(alone).acquire("a", TTL_MS, 0).verdict());
+        assertEquals(
+                "UNREACHABLE",
+                backends.connect(alone).login("alice", "a long enough secret").verdict());
     }
 }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -102,7 +103,8 @@ class ClientBackendTest {
         assertEquals("BAD_NAME", here.get("").verdict());
         assertEquals("BAD_NAME", here.list("x".repeat(129), "", 1).verdict());
         assertEquals("TTL_OUT_OF_RANGE", here.acquire(name, 1, 0).verdict());
-        assertEquals("WAIT_OUT_OF_RANGE", here.acquire(name, TTL_MS, Long.MAX_VALUE).verdict());
+        assertEquals(
+                "WAIT_OUT_OF_RANGE", here.acquire(name, TTL_MS, Long.MAX_VALUE).verdict());
         assertEquals("BAD_TICKET", here.append(ticket + "0", ANY, "a").verdict());
         assertEquals("MALFORMED", here.append(ticket, -2, "a").verdict());
         assertEquals("MALFORMED", here.append(ticket, ANY).verdict());
@@ -111,11 +113,15 @@ class ClientBackendTest {
         assertEquals("MALFORMED", here.read(name, 0, 1, Long.MAX_VALUE).verdict());
         assertEquals("MALFORMED", here.list("", "", ListCall.COUNT_MAX + 1).verdict());
         assertEquals("TOO_LARGE", here.append(ticket, ANY, "x".repeat(65_537)).verdict());
-        assertEquals("TOO_LARGE", here.append(ticket, 0, "a", "x".repeat(65_537)).verdict());
-        assertEquals("OFFSET_MISMATCH", here.append(ticket, Long.MAX_VALUE, "a", "b").verdict());
+        assertEquals(
+                "TOO_LARGE", here.append(ticket, 0, "a", "x".repeat(65_537)).verdict());
+        assertEquals(
+                "OFFSET_MISMATCH", here.append(ticket, Long.MAX_VALUE, "a", "b").verdict());
         assertEquals("OFFSET_MISMATCH", here.read(name, 1, 1, 0).verdict());
         assertEquals("WRONG_CREDENTIALS", here.login("alice", "short").verdict());
-        assertEquals("WRONG_CREDENTIALS", here.login("alice", "no server can check this").verdict());
+        assertEquals(
+                "WRONG_CREDENTIALS",
+                here.login("alice", "no server can check this").verdict());
         assertEquals(List.of(), here.texts(name));
     }
 
@@ -246,7 +252,8 @@ class ClientBackendTest {
         }
         final List<String> stored = here.texts(name);
         assertEquals(replies.size(), stored.size());
-        replies.forEach((text, reply) -> assertEquals(text, stored.get(reply.value().intValue())));
+        replies.forEach(
+                (text, reply) -> assertEquals(text, stored.get(reply.value().intValue())));
     }
 
     @Test
@@ -272,7 +279,47 @@ class ClientBackendTest {
         there.trim(successor, 2).value();
         final Reply<Long> unknown = there.append(ticket, 0, "a", "b");
         assertEquals("IN_DOUBT", unknown.verdict());
-        assertTrue(unknown.failure().message().matches(".*STALE_TOKEN.*trimmed.*"), unknown.failure().message());
+        assertTrue(
+                unknown.failure().message().matches(".*STALE_TOKEN.*trimmed.*"),
+                unknown.failure().message());
+    }
+
+    @Test
+    void resolvesLostResponsesOnlyForAppendsWithAnOffset() {
+        try (Backends paused = new Backends()) {
+            final ClientBackend backend = paused.start(servers.clientConfig());
+            final TestConnection connection = paused.connect(backend);
+            final String ticket = connection.lock(name);
+            final Reply<Long> plain = connection.append(ticket, ANY, "a");
+            final Reply<Long> conditional = connection.append(ticket, 1, "b");
+            backend.ownSession().client.gatewayLink(name).session().lose("test=responses");
+            Await.until(() -> there.texts(name).size() == 2);
+            assertEquals(2, there.append(ticket, ANY, "c").value());
+
+            assertEquals("IN_DOUBT", plain.verdict());
+            assertEquals(1, conditional.value());
+            assertEquals(List.of("a", "b", "c"), there.texts(name));
+        }
+    }
+
+    @Test
+    void releasesALeaseWhoseGrantArrivesTooLate() {
+        final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(500);
+        try (Backends paused = new Backends()) {
+            final ClientBackend backend =
+                    paused.start(servers.clientConfig().withTimeouts(timeoutNs, timeoutNs, timeoutNs));
+            paused.runUntil(() -> backend.unreachableServer() == null);
+            final Session session = backend.ownSession();
+            final Reply<Acquired> late = paused.connect(backend).acquire(name, TTL_MS, 0);
+            Await.until(() -> session.sequencer.flush() > 0);
+            Await.until(() -> there.holder(name).value() != null);
+            // The command times out before the session is polled for its response.
+            Await.until(() -> session.sequencer.engine().work(System.nanoTime()) > 0);
+
+            assertEquals("UNREACHABLE", late.verdict());
+            paused.runUntil(() -> !backend.isAwaitingResponse() && !backend.hasWaiters());
+            assertNull(there.holder(name).value());
+        }
     }
 
     @Test
@@ -342,8 +389,8 @@ class ClientBackendTest {
     @Test
     void skipsSnapshots() {
         try (FencegateClient java = FencegateClient.connect(servers.clientConfig());
-                FencedWriter writer = java.open(java.acquire(name, Duration.ofMinutes(1), Duration.ZERO)
-                        .grant());
+                FencedWriter writer = java.open(
+                        java.acquire(name, Duration.ofMinutes(1), Duration.ZERO).grant());
                 PolledLog log = java.log(name, LogState.ofText(text -> {}, () -> Stream.of("state"), () -> {}))) {
             log.takeOver(writer);
             log.snapshot();

@@ -84,7 +84,8 @@ class SecuredBackendTest {
         final TestConnection anonymous = backends.connect(backend);
         assertEquals("LOGIN_REQUIRED", anonymous.acquire(name, TTL_MS, 0).verdict());
         assertEquals("LOGIN_REQUIRED", anonymous.get(name).verdict());
-        assertEquals("WRONG_CREDENTIALS", anonymous.login("sequencer-only", SECRET).verdict());
+        assertEquals(
+                "WRONG_CREDENTIALS", anonymous.login("sequencer-only", SECRET).verdict());
 
         final TestConnection alice = logIn(backend, "alice");
         final TestConnection bob = logIn(backend, "bob");
@@ -94,7 +95,9 @@ class SecuredBackendTest {
         assertEquals("alice", alice.holder(name).value().identity().principal().name());
         assertEquals("NOT_ALLOWED", bob.append(ticket, Caller.ANY_OFFSET, "b").verdict());
         assertEquals("NOT_ALLOWED", bob.release(ticket).verdict());
-        assertEquals("LOGIN_REQUIRED", anonymous.append(ticket, Caller.ANY_OFFSET, "b").verdict());
+        assertEquals(
+                "LOGIN_REQUIRED",
+                anonymous.append(ticket, Caller.ANY_OFFSET, "b").verdict());
 
         final Reply<Void> wrong = bob.login("alice", "not her secret at all");
         assertEquals("WRONG_CREDENTIALS", wrong.verdict());
@@ -109,7 +112,8 @@ class SecuredBackendTest {
     void stopsAdmittingAChangedSecretAndBoundsItsLogins() {
         final ClientBackend backend = start(1, SECOND_NS / 10, SECOND_NS / 10);
         final TestConnection carol = logIn(backend, "carol");
-        assertEquals("OVERLOADED", backends.connect(backend).login("alice", SECRET).verdict());
+        assertEquals(
+                "OVERLOADED", backends.connect(backend).login("alice", SECRET).verdict());
         setSecret("carol", "a different secret");
         Await.until(() -> {
             final TestConnection next = backends.connect(backend);
@@ -141,7 +145,9 @@ class SecuredBackendTest {
         assertNull(connection.get(movedName).value());
         assertFalse(delayed.isDone());
         for (int i = 0; i < 3 * SecuredServers.FENCES_MAX; i++) {
-            connection.release(connection.lock(SecuredServers.nameIn(0, "brief-" + i))).value();
+            connection
+                    .release(connection.lock(SecuredServers.nameIn(0, "brief-" + i)))
+                    .value();
         }
         assertEquals(0, connection.append(stayed, 0, "a").value());
         assertEquals(0, connection.append(moved, 0, "a").value());

@@ -58,7 +58,8 @@ final class SecuredServers implements AutoCloseable {
     /** The gateway is partition 0 of 2, and the other one never runs. */
     SecuredServers(final Path directory, final Credentials atSequencer, final Credentials atGateway)
             throws IOException {
-        final SealKey.Source keys = SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
+        final SealKey.Source keys =
+                SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
         final Path aeron = directory.resolve("aeron");
         final SequencerConfig node = SequencerConfig.embedded(members, directory.resolve("sequencer"), aeron, keys)
                 .get(0)
