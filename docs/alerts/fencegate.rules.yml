@@ -28,6 +28,16 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "A sequencer node runs, but is not ready."}
+      - alert: FencegateProxyDown
+        expr: fencegate_proxy_up == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "A proxy is not running."}
+      - alert: FencegateProxyNotReady
+        expr: fencegate_proxy_ready == 0 and fencegate_proxy_up == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A proxy runs, but cannot reach its servers."}
       - alert: FencegateExporterDown
         expr: up{job="fencegate"} == 0
         for: 1m

@@ -46,6 +46,23 @@ tests:
           - {labels: 'ALERTS{alertname="FencegateSequencerNotReady",alertstate="firing",severity="critical"}', value: 1}
   - interval: 1m
     input_series:
+      - {series: 'fencegate_proxy_up', values: 0x30}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FencegateProxyDown",alertstate="firing",severity="critical"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'fencegate_proxy_ready', values: 0x30}
+      - {series: 'fencegate_proxy_up', values: 1x30}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FencegateProxyNotReady",alertstate="firing",severity="critical"}', value: 1}
+  - interval: 1m
+    input_series:
       - {series: 'up{job="fencegate"}', values: 0x30}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -113,6 +130,8 @@ tests:
       - {series: 'fencegate_driver_up', values: 1x30}
       - {series: 'fencegate_sequencer_up', values: 1x30}
       - {series: 'fencegate_sequencer_ready', values: 1x30}
+      - {series: 'fencegate_proxy_up', values: 1x30}
+      - {series: 'fencegate_proxy_ready', values: 1x30}
       - {series: 'up{job="fencegate"}', values: 1x30}
       - {series: 'fencegate_gateway_disk_full', values: 0x30}
       - {series: 'fencegate_sequencer_elections_total', values: 1x30}

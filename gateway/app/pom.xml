@@ -53,6 +53,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-proxy</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-tuning</artifactId>
         </dependency>
         <dependency>
@@ -367,6 +371,7 @@
                                         <include>io.fencegate:fencegate-storage</include>
                                         <include>io.fencegate:fencegate-replica</include>
                                         <include>io.fencegate:fencegate-client</include>
+                                        <include>io.fencegate:fencegate-proxy</include>
                                         <include>io.fencegate:fencegate-tuning</include>
                                         <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>

@@ -38,6 +38,7 @@ import io.fencegate.app.server.DoctorCommand;
 import io.fencegate.app.server.DriverCommand;
 import io.fencegate.app.server.GatewayCommand;
 import io.fencegate.app.server.KeygenCommand;
+import io.fencegate.app.server.ProxyCommand;
 import io.fencegate.app.server.SequencerCommand;
 import io.fencegate.app.server.UpCommand;
 import io.fencegate.app.stat.HealthCommand;
@@ -59,6 +60,7 @@ enum Subcommand {
     DRIVER,
     SEQUENCER,
     GATEWAY,
+    PROXY,
     ACQUIRE,
     RENEW,
     RELEASE,
@@ -115,6 +117,7 @@ enum Subcommand {
                         .addSubcommand(new AccessCommand(terminal))
                         .addSubcommand(new LimitsCommand(terminal));
             case GATEWAY -> new GatewayCommand(terminal);
+            case PROXY -> new ProxyCommand(terminal);
             case ACQUIRE -> new AcquireCommand(terminal);
             case RENEW -> new RenewCommand(terminal);
             case RELEASE -> new ReleaseCommand(terminal);

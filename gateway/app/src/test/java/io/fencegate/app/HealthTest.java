@@ -66,7 +66,7 @@ class HealthTest {
     @Test
     void everyMetricOfTheRulesExistsAndEveryEventIsLogged() throws Exception {
         try (Spawned stat = serveMetrics();
-                Spawned up = start("up", "--nodes", "1", "--set", "log.format=json")) {
+                Spawned up = start("up", "--nodes=1", "--set=log.format=json", "--set=proxy.listen=127.0.0.1:0")) {
             final String ticket = run("acquire", "orders", "--ttl", "5m").out().strip();
             assertEquals(0, run("revoke", "orders").exitCode());
             assertEquals(1, run("write", "orders", "--ticket", ticket).exitCode());
@@ -93,7 +93,7 @@ class HealthTest {
                                     "\\{\"time\":\"[-\\d]+T[:.\\d]+Z\",\"level\":\"[A-Z]+\",\"message\":\".*\"}")),
                     up.err());
             assertEquals(
-                    "driver GONE\ngateway GONE\nsequencer node0 GONE\n",
+                    "driver GONE\ngateway GONE\nproxy node0 GONE\nsequencer node0 GONE\n",
                     get("/health").body());
         }
     }

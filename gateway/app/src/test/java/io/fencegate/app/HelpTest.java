@@ -86,6 +86,7 @@ class HelpTest {
                         "driver",
                         "sequencer",
                         "gateway",
+                        "proxy",
                         "acquire",
                         "renew",
                         "release",

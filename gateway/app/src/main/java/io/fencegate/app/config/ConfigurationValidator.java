@@ -29,6 +29,7 @@ public final class ConfigurationValidator {
         checkReplicated(configuration, conflicts);
         checkNames(configuration, conflicts);
         checkIssuer(configuration, conflicts);
+        checkProxyTls(configuration, conflicts);
         if (!conflicts.isEmpty()) {
             throw new ConfigurationException(String.join("; ", conflicts));
         }
@@ -126,6 +127,20 @@ public final class ConfigurationValidator {
             conflicts.add(describe(configuration, Settings.TOKENS_ISSUER) + " has no seals, but "
                     + describe(configuration, Settings.SEAL_KEY_FILE)
                     + "; remove seal.key.file, and restrict writers with gateway.credentials.file");
+        }
+    }
+
+    private static void checkProxyTls(final Configuration configuration, final List<String> conflicts) {
+        final boolean hasCertificate =
+                configuration.get(Settings.PROXY_TLS_CERTIFICATE).isPresent();
+        if (hasCertificate != configuration.get(Settings.PROXY_TLS_KEY).isPresent()) {
+            conflicts.add("proxy.tls.certificate and proxy.tls.key must be set together: "
+                    + describe(configuration, Settings.PROXY_TLS_CERTIFICATE) + " "
+                    + describe(configuration, Settings.PROXY_TLS_KEY) + "; set both or neither");
+        } else if (!hasCertificate
+                && configuration.get(Settings.PROXY_TLS_CLIENT_CA).isPresent()) {
+            conflicts.add("client certificates need TLS: " + describe(configuration, Settings.PROXY_TLS_CLIENT_CA)
+                    + "; set proxy.tls.certificate and proxy.tls.key");
         }
     }
 

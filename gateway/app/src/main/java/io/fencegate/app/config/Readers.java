@@ -126,6 +126,17 @@ public final class Readers {
         };
     }
 
+    /** Reads the {@code host:port} of a listener, where port 0 stands for any free port. */
+    static SettingReader<String> listenEndpoint() {
+        return text -> {
+            if (!isEndpoint(text, 0)) {
+                throw new IllegalArgumentException(
+                        "expected host:port or [IPv6 address]:port, with a port from 0 to 65535");
+            }
+            return text;
+        };
+    }
+
     /** Reads a sequencer's nodes as {@code 0=host:port,1=host:port}. The list may be empty. */
     static SettingReader<String> numberedEndpoints() {
         return text -> {
@@ -223,9 +234,13 @@ public final class Readers {
     }
 
     private static boolean isEndpoint(final String text) {
+        return isEndpoint(text, 1);
+    }
+
+    private static boolean isEndpoint(final String text, final int portMin) {
         final Matcher matcher = ENDPOINT.matcher(text);
         return matcher.matches()
-                && Integer.parseInt(matcher.group(1)) >= 1
+                && Integer.parseInt(matcher.group(1)) >= portMin
                 && Integer.parseInt(matcher.group(1)) <= PORT_MAX;
     }
 

@@ -6,6 +6,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.proxy.ProxyConfig;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.login.Admission;
@@ -381,7 +382,7 @@ public final class Settings {
             "",
             Readers.optional(Readers.path()),
             "File with the name and secret that a client uses to log in to the sequencer and the"
-                    + " gateway. Empty: no login.");
+                    + " gateway. A proxy uses it for connections that send no AUTH. Empty: no login.");
 
     public static final Setting<String> CLIENT_LABEL = new Setting<>(
             "client.label",
@@ -415,6 +416,59 @@ public final class Settings {
             Readers.bool(),
             "If true, a client refuses a sequencer or gateway that does not sign the login."
                     + " Needs client.credentials.file.");
+
+    public static final Setting<Optional<String>> PROXY_LISTEN = new Setting<>(
+            "proxy.listen",
+            "",
+            Readers.optional(Readers.listenEndpoint()),
+            "TCP host:port on which the proxy serves Redis clients; port 0 picks a free port. Any but a loopback"
+                    + " address needs TLS and logins, or proxy.insecure. Empty: fencegate up runs no proxy.");
+
+    public static final Setting<Optional<Path>> PROXY_TLS_CERTIFICATE = new Setting<>(
+            "proxy.tls.certificate",
+            "",
+            Readers.optional(Readers.path()),
+            "PEM file with the proxy's certificate chain. Set it together with proxy.tls.key."
+                    + " The TLS files are reloaded when they change. Empty: no TLS.");
+
+    public static final Setting<Optional<Path>> PROXY_TLS_KEY = new Setting<>(
+            "proxy.tls.key",
+            "",
+            Readers.optional(Readers.path()),
+            "PEM file with the private key of proxy.tls.certificate, without a passphrase.");
+
+    public static final Setting<Optional<Path>> PROXY_TLS_CLIENT_CA = new Setting<>(
+            "proxy.tls.client.ca",
+            "",
+            Readers.optional(Readers.path()),
+            "PEM file with the certificate authorities of the proxy's clients. Each client must present a"
+                    + " certificate that one of them signed. Empty: no client certificates.");
+
+    public static final Setting<Boolean> PROXY_LOGIN_REQUIRED = new Setting<>(
+            "proxy.login.required",
+            "false",
+            Readers.bool(),
+            "If true, a connection to the proxy must log in with AUTH before anything else."
+                    + " The sequencer and the gateways need credentials files.");
+
+    public static final Setting<Boolean> PROXY_INSECURE = new Setting<>(
+            "proxy.insecure",
+            "false",
+            Readers.bool(),
+            "If true, the proxy may listen beyond loopback without TLS or without logins.");
+
+    public static final Setting<Integer> PROXY_CONNECTIONS = new Setting<>(
+            "proxy.connections",
+            Integer.toString(ProxyConfig.CONNECTIONS_DEFAULT),
+            Readers.integer(1, 1_000_000),
+            "Maximum number of open connections at the proxy, 1 to 1000000. Each needs a file descriptor.");
+
+    public static final Setting<Long> PROXY_IDLE_TIMEOUT = new Setting<>(
+            "proxy.idle.timeout",
+            "10m",
+            Readers.durationMs(0, 365 * DAY_MS),
+            "Time without a request after which the proxy closes a connection, up to 365d; 0s for never."
+                    + " Waiting for a lock or a record does not count.");
 
     private Settings() {}
 
@@ -494,7 +548,15 @@ public final class Settings {
                 CLIENT_SIGNATURE_REQUIRED,
                 CLIENT_LABEL,
                 CLIENT_TIMEOUT,
-                CLIENT_IDLE);
+                CLIENT_IDLE,
+                PROXY_LISTEN,
+                PROXY_TLS_CERTIFICATE,
+                PROXY_TLS_KEY,
+                PROXY_TLS_CLIENT_CA,
+                PROXY_LOGIN_REQUIRED,
+                PROXY_INSECURE,
+                PROXY_CONNECTIONS,
+                PROXY_IDLE_TIMEOUT);
     }
 
     /**

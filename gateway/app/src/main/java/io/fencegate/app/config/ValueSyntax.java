@@ -107,7 +107,10 @@ public final class ValueSyntax {
     }
 
     private static boolean isPath(final String name) {
-        return name.endsWith(".directory") || name.endsWith(".dir") || name.endsWith(".file");
+        return name.endsWith(".directory")
+                || name.endsWith(".dir")
+                || name.endsWith(".file")
+                || name.startsWith("proxy.tls.");
     }
 
     private static boolean startsWithQuote(final String text) {

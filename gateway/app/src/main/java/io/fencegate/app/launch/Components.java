@@ -1,6 +1,7 @@
 package io.fencegate.app.launch;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ public final class Components implements AutoCloseable {
 
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
+    private final List<Runnable> tasks = new ArrayList<>();
     private final BooleanSupplier isShutdownRequested;
 
     /**
@@ -46,6 +48,16 @@ public final class Components implements AutoCloseable {
         return component;
     }
 
+    /** Adds a task that the main thread runs about once a second while the components serve. */
+    public void addTask(final Runnable task) {
+        tasks.add(task);
+    }
+
+    /** Runs the tasks, in the order in which they were added. */
+    public void runTasks() {
+        tasks.forEach(Runnable::run);
+    }
+
     /** Adds a check that halts the process if a component can no longer serve. */
     void addCheck(final Runnable check) {
         checks.add(check);
@@ -61,7 +73,7 @@ public final class Components implements AutoCloseable {
      *
      * @throws StoppedException if shutdown was requested
      */
-    void checkDuringStartUp() {
+    public void checkDuringStartUp() {
         if (isShutdownRequested.getAsBoolean()) {
             throw new StoppedException();
         }

@@ -22,6 +22,7 @@ import java.nio.file.StandardOpenOption;
  * <pre>
  *   DIR/up.lock                locked while `up` runs
  *   DIR/driver.lock            locked while the media driver runs
+ *   DIR/proxy0.lock            locked while a proxy runs; see {@link ProxyCountersFile}
  *   DIR/endpoints.properties   the client settings; only while `up` runs
  *   DIR/seal.key               created at the first start, readable only by its owner
  *   DIR/sequencer/             the sequencer's logs and snapshots
@@ -51,32 +52,48 @@ public final class DataDirectory implements AutoCloseable {
      * @throws CommandException USAGE if another process holds the lock, or the directory is not writable
      */
     public static DataDirectory lock(final Path path, final String role) {
-        requireNoBackup(path);
-        final Path file = path.resolve(role + ".lock");
         try {
-            Files.createDirectories(path);
-            final FileChannel channel = FileChannel.open(
-                    file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            final FileLock lock = tryLock(channel);
-            if (lock == null) {
-                channel.close();
+            final DataDirectory locked = tryLock(path, role);
+            if (locked == null) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         "the directory is in use: dir=" + path + " role=" + role + " pid="
-                                + Files.readString(file).strip()
+                                + Files.readString(path.resolve(role + ".lock")).strip()
                                 + "; stop that process, or choose another directory with --dir");
             }
-            channel.truncate(0);
-            channel.write(StandardCharsets.US_ASCII.encode(
-                    Long.toString(ProcessHandle.current().pid())));
-            return new DataDirectory(channel, lock);
+            return locked;
         } catch (final IOException unusable) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot use the directory: dir=" + path + " reason="
-                            + unusable.getClass().getSimpleName() + ": " + unusable.getMessage()
-                            + "; choose another one with --dir");
+            throw unusable(path, unusable);
         }
+    }
+
+    /** Like {@link #lock}, but returns null if another process holds the lock. */
+    static DataDirectory tryLock(final Path path, final String role) throws IOException {
+        requireNoBackup(path);
+        Files.createDirectories(path);
+        final FileChannel channel = FileChannel.open(
+                path.resolve(role + ".lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
+        final FileLock lock = tryLock(channel);
+        if (lock == null) {
+            channel.close();
+            return null;
+        }
+        channel.truncate(0);
+        channel.write(StandardCharsets.US_ASCII.encode(
+                Long.toString(ProcessHandle.current().pid())));
+        return new DataDirectory(channel, lock);
+    }
+
+    /** Returns the error for a data directory that cannot be written. */
+    static CommandException unusable(final Path path, final IOException reason) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "cannot use the directory: dir=" + path + " reason="
+                        + reason.getClass().getSimpleName() + ": " + reason.getMessage()
+                        + "; choose another one with --dir");
     }
 
     /** Throws USAGE if a directory that is about to be written is a backup, or is inside a directory of backups. */

@@ -30,7 +30,7 @@ public final class DriverFiles {
     }
 
     /** Watches a driver that this process has just launched. */
-    static void watchOwn(final Path aeronDirectory, final Components components) {
+    public static void watchOwn(final Path aeronDirectory, final Components components) {
         watchOwn(aeronDirectory, () -> true, components);
     }
 

@@ -29,6 +29,7 @@ import java.util.zip.CRC32C;
  *   fencegate-sequencer-CRC-node0   a sequencer node, if all run in one process
  *   fencegate-node0-CRC             a sequencer node in its own process
  *   fencegate-gateway0-CRC          a member of a replicated gateway
+ *   fencegate-proxy0-CRC            the counters of a proxy
  * </pre>
  *
  * <p>Used by the main thread.
@@ -95,6 +96,22 @@ public final class SharedMemory {
     public Path gatewayMember(final Path directory, final int id) {
         return (isSmall(parent) ? overflow(DataDirectory.sequencer(directory)) : parent)
                 .resolve("fencegate-gateway" + id + "-" + crc(directory));
+    }
+
+    /**
+     * Creates the private directory for a proxy's counters, unless it exists.
+     *
+     * @param directory the data directory
+     * @throws CommandException USAGE if another user has created it
+     */
+    Path createForProxy(final Path directory, final int number) throws IOException {
+        final Path own = Files.createDirectories(parent).resolve("fencegate-proxy" + number + "-" + crc(directory));
+        if (Files.notExists(own, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectory(
+                    own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        requireOurs(own);
+        return own;
     }
 
     /** Returns where a driver puts log buffers once it has mapped half of the shared memory, if that is small. */

@@ -22,7 +22,6 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
-import io.fencegate.client.login.LoginFile;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
@@ -30,7 +29,6 @@ import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
-import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -278,27 +276,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     private ClientConfig clientConfig(final String aeronDirectoryName) {
-        final long timeoutNs = timeoutNs();
-        ClientConfig config = ClientConfig.of(aeronDirectoryName);
-        config = config.withTimeouts(
-                timeoutNs,
-                Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS),
-                Math.min(timeoutNs, ClientConfig.CONNECT_TIMEOUT_DEFAULT_NS));
+        ClientConfig config = ClientSettings.of(configuration, aeronDirectoryName).withLogin(login());
         if (clientId().isPresent()) {
             config = config.withClientId(clientId().get());
         }
-        final String label = configuration.get(Settings.CLIENT_LABEL);
-        if (!label.isEmpty()) {
-            config = config.withLabel(label);
-        }
-        config = config.withLogin(login())
-                .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
-        if (hasSequencer()) {
-            config = config.withSequencer(
-                    configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS), Hosts.replyChannel(configuration));
-        }
-        final String channel = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
-        return target == Target.SEQUENCER || channel.isEmpty() ? config : config.withGateway(channel);
+        return target == Target.SEQUENCER ? config.withGateway(null) : config;
     }
 
     private Login login() {
@@ -311,20 +293,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         if (file.isEmpty() && isSignatureRequired) {
             throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: pass --credentials");
         }
-        if (file.isEmpty()) {
-            return Login.NONE;
-        }
-        try {
-            final Login login = LoginFile.read(file.get());
-            return isSignatureRequired ? login.requiringServerSignature() : login;
-        } catch (final IllegalArgumentException noLogin) {
-            throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
-        } catch (final IOException unreadable) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot read the credentials: file=" + file.get() + " reason="
-                            + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
-        }
+        return ClientSettings.login(configuration);
     }
 
     private void requireEndpoints() {

@@ -106,6 +106,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             printReady(launchWithProgress(configuration, components));
             while (!shutdown.await(CHECK_INTERVAL_MS)) {
                 components.runChecks();
+                components.runTasks();
             }
             ServerLog.writeLater(Level.INFO, role + " is stopping");
         } catch (final Components.StoppedException ended) {

@@ -12,6 +12,9 @@ import io.fencegate.app.launch.LocalGateways;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.Sequencers;
 import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.app.proxy.ProxyServer;
+import io.fencegate.app.proxy.ProxySettings;
+import io.fencegate.app.proxy.ProxyTarget;
 import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +32,7 @@ import picocli.CommandLine.Option;
             "Run a sequencer, media driver and gateway in one process.",
             "Runs until Ctrl-C or SIGTERM. Other commands find it through its data directory (--dir)."
                     + " With an external tokens.issuer, it runs no sequencer."
+                    + " With proxy.listen, it also runs a proxy for Redis clients."
         },
         footer = {
             "",
@@ -82,6 +86,8 @@ public final class UpCommand extends ServerCommand {
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
         final Optional<Pinning> pinning = Pinning.of(configuration);
+        ProxySettings.requireFitForUp(configuration);
+        final Optional<ProxyServer> proxy = ProxyServer.of(configuration);
         // 1. Lock and validate the data directory, and find or create the seal key.
         components.add(DataDirectory.lock(directory, "up"));
         final LocalGateways gateways =
@@ -107,9 +113,13 @@ public final class UpCommand extends ServerCommand {
         // 4. Start the gateways.
         endpoints.with(
                 Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, Pinning.placement(pinning)));
+
+        // 5. Start the proxy, if there is one.
+        final Optional<String> listen =
+                proxy.map(server -> server.launch(ProxyTarget.of(endpoints), directory, components));
         pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
 
-        // 5. Publish the endpoints, so that other commands can connect.
+        // 6. Publish the endpoints, so that other commands can connect.
         if (isExternal) {
             endpoints.with(Settings.TOKENS_ISSUER, configuration.text(Settings.TOKENS_ISSUER));
         }
@@ -117,6 +127,8 @@ public final class UpCommand extends ServerCommand {
                 .get(Settings.MEMORY_DIRECTORY)
                 .ifPresent(memory -> endpoints.with(Settings.MEMORY_DIRECTORY, memory.toString()));
         components.add(endpoints.write(directory));
+        // This is no client setting, so only the READY line has it.
+        listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
         terminal()
                 .printNotice("up: dir=" + directory + "; in another terminal try: "
                         + (isExternal ? "fencegate read orders" : "fencegate acquire orders"));

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * <p>Thread-safe.
  */
 final class HealthCheck {
-    static final List<String> ROLES = List.of("gateway", "driver", "sequencer");
+    static final List<String> ROLES = List.of("gateway", "driver", "sequencer", ProxyStats.ROLE);
 
     private final Map<String, ServerHealth> expected = new TreeMap<>();
     private final Supplier<List<ServerStats>> running;

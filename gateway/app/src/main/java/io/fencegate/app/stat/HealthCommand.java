@@ -41,7 +41,7 @@ public final class HealthCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ROLE",
             arity = "0..1",
-            description = "Check only this role: gateway, driver or sequencer. Default: all.")
+            description = "Check only this role: gateway, driver, sequencer or proxy. Default: all.")
     private String role;
 
     @Option(names = "--live", description = "Check only that they run, even if they do not serve yet.")

@@ -1,6 +1,7 @@
 package io.fencegate.app.stat;
 
 import java.util.Locale;
+import java.util.Objects;
 
 /** HELP text of the Prometheus metrics. Thread-safe. */
 final class MetricHelp {
@@ -18,6 +19,7 @@ final class MetricHelp {
                 switch (role) {
                     case "gateway" -> gateway(counter);
                     case "sequencer" -> sequencer(counter);
+                    case ProxyStats.ROLE -> proxy(counter);
                     default -> "Aeron media driver counter: " + words(counter) + ".";
                 };
         };
@@ -90,6 +92,12 @@ final class MetricHelp {
             case "errors" -> "Errors since this node started, excluding warnings.";
             default -> "Sequencer counter: " + words(counter) + ".";
         };
+    }
+
+    private static String proxy(final String counter) {
+        return counter.equals("connectionsMax")
+                ? "Maximum number of open client connections."
+                : Objects.requireNonNullElse(ProxyStats.help(counter), "Proxy counter: " + words(counter) + ".");
     }
 
     private static String words(final String counter) {

@@ -41,12 +41,14 @@ final class RunningServers {
             SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED,
             SystemCounterDescriptor.CONTROL_PROTOCOL_VERSION);
 
+    private final Path directory;
     private final Path driver;
     private final List<Path> nodes;
     private final List<Path> members;
     private final List<RunningServers> partitions = new ArrayList<>();
 
-    private RunningServers(final Path driver, final List<Path> nodes, final List<Path> members) {
+    private RunningServers(final Path directory, final Path driver, final List<Path> nodes, final List<Path> members) {
+        this.directory = directory;
         this.members = members;
         this.driver = driver;
         this.nodes = nodes;
@@ -58,13 +60,14 @@ final class RunningServers {
                 .get(Settings.CLIENT_AERON_DIRECTORY)
                 .orElseGet(() -> Drivers.directory(configuration, directory));
         final RunningServers stats = new RunningServers(
+                directory,
                 driver,
                 SharedMemory.of(configuration).nodes(DataDirectory.sequencer(directory)),
                 members(configuration, directory));
         for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
             final Path own = PartitionDirectories.of(directory, index);
             stats.partitions.add(
-                    new RunningServers(Drivers.directory(configuration, own), List.of(), members(configuration, own)));
+                    new RunningServers(own, Drivers.directory(configuration, own), List.of(), members(configuration, own)));
         }
         return stats;
     }
@@ -76,7 +79,7 @@ final class RunningServers {
     }
 
     /**
-     * Reads the counters of every running driver, gateway and sequencer node.
+     * Reads the counters of every running driver, gateway, sequencer node and proxy.
      *
      * @throws CommandException USAGE if a file cannot be read
      */
@@ -98,6 +101,7 @@ final class RunningServers {
                 stats.isEmpty()
                         ? nodes
                         : nodes.stream().filter(Files::isExecutable).toList()));
+        stats.addAll(ProxyStats.read(directory));
         return stats;
     }
 
@@ -244,7 +248,7 @@ final class RunningServers {
         return Long.toString(code);
     }
 
-    private static String camelCase(final String label) {
+    static String camelCase(final String label) {
         final StringBuilder name = new StringBuilder();
         for (final String word : label.split("_")) {
             final String lower = word.toLowerCase(Locale.ROOT);

@@ -6,7 +6,7 @@ import io.fencegate.storage.line.LineState;
 /**
  * The liveness and readiness of one server.
  *
- * @param role driver, gateway or sequencer
+ * @param role driver, gateway, sequencer or proxy
  * @param name of a node, member or partition; otherwise empty
  * @param state {@link #GONE}, {@link #READY}, or the state or readiness that keeps it from serving
  */

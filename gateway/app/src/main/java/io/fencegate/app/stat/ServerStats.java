@@ -36,7 +36,7 @@ final class ServerStats {
     /**
      * Creates an empty snapshot.
      *
-     * @param role driver, gateway or sequencer
+     * @param role driver, gateway, sequencer or proxy
      * @param name the node, member or partition, or empty if the role has only one server
      */
     ServerStats(final String role, final String name) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "stat",
         description = {
             "Print live counters, or serve them to Prometheus.",
-            "Reads the memory-mapped counters of the gateway, media driver and sequencer nodes"
+            "Reads the memory-mapped counters of the gateway, media driver, sequencer nodes and proxies"
                     + " on this host. Sends them no requests."
         },
         footer = {
@@ -50,7 +50,7 @@ public final class StatCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ROLE",
             arity = "0..1",
-            description = "Show only this role: gateway, driver or sequencer. Default: all.")
+            description = "Show only this role: gateway, driver, sequencer or proxy. Default: all.")
     private String role;
 
     @Option(names = "--all", description = "Include counters that are zero.")

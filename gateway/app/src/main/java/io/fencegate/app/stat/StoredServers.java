@@ -32,6 +32,7 @@ final class StoredServers {
                 servers.add(ServerHealth.gone("sequencer", "node" + node));
             }
         }
+        servers.addAll(ProxyStats.expected(directory));
         return servers;
     }
 

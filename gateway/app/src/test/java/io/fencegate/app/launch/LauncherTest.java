@@ -246,12 +246,14 @@ class LauncherTest {
         final Run laptop = launch(List.of("up"));
         final Run option = launch(List.of("up", "--profile", "server"));
         final Run variable = launch(List.of("up"), Map.of("FENCEGATE_PROFILE", "server"));
+        final Run proxy = launch(List.of("proxy"));
         final Run brief = launch(List.of("read", "x", "--profile=server"));
         final Run unknown = launch(List.of("up", "--profile", "../x"));
 
         assertTrue(laptop.args().contains("@" + home + "/tuning/profiles/laptop/jvm.args"), laptop.out());
         assertTrue(option.args().contains("@" + home + "/tuning/profiles/server/jvm.args"), option.out());
         assertTrue(variable.args().contains("@" + home + "/tuning/profiles/server/jvm.args"), variable.out());
+        assertTrue(proxy.args().contains("@" + home + "/tuning/profiles/laptop/jvm.args"), proxy.out());
         assertTrue(brief.args().contains("@" + home + "/tuning/jvm/command.args"), brief.out());
         assertTrue(brief.args().contains("-Dfencegate.profile=server"), brief.out());
         assertEquals(2, unknown.exitCode());

@@ -1,0 +1,209 @@
+package io.fencegate.app.proxy;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.ServerLog;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.ProcessHalt;
+import io.fencegate.app.launch.ProxyCountersFile;
+import io.fencegate.app.request.ClientSettings;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.login.Login;
+import io.fencegate.proxy.Proxy;
+import io.fencegate.proxy.ProxyConfig;
+import io.fencegate.proxy.engine.ClientBackend;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.slf4j.event.Level;
+
+/**
+ * Runs a proxy: launches it, publishes its counters, and launches it again on the same port when its servers have moved.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class ProxyServer {
+    private static final String READY = "READY";
+    private static final String STARTING = "STARTING";
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** How long the start waits for the servers, so that a health check right after it passes if they run. */
+    private static final long CONNECT_WAIT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Configuration configuration;
+    private final Login login;
+    private ProxyConfig config;
+    private ProxyCountersFile counters;
+
+    /** Null while it does not listen. */
+    private Proxy proxy;
+
+    private Map<Setting<?>, String> servers = Map.of();
+    private String readiness = STARTING;
+    private String lastWarning;
+
+    private ProxyServer(final Configuration configuration) {
+        ProxySettings.requireSequencerTokens(configuration);
+        this.configuration = configuration;
+        config = ProxySettings.read(configuration, ProxySettings.port(configuration));
+        login = ClientSettings.login(configuration);
+    }
+
+    /**
+     * Validates the settings, and starts nothing.
+     *
+     * @return empty if {@code proxy.listen} is not set
+     * @throws ConfigurationException if they are invalid
+     */
+    public static Optional<ProxyServer> of(final Configuration configuration) {
+        return configuration.get(Settings.PROXY_LISTEN).isPresent()
+                ? Optional.of(new ProxyServer(configuration))
+                : Optional.empty();
+    }
+
+    /**
+     * Starts to listen as soon as the servers' addresses are known, even if they are down.
+     *
+     * @return the address, as {@code host:port} with the bound port
+     * @throws ConfigurationException if a TLS file is unusable, or the address cannot be bound
+     */
+    public String launch(final ProxyTarget target, final Path directory, final Components components) {
+        counters = ProxyCountersFile.create(configuration, directory, components);
+        components.<AutoCloseable>add(this::stop);
+        start(awaitAddresses(target, directory, components));
+        final long startNs = System.nanoTime();
+        while (proxy.unreachableServer() != null && System.nanoTime() - startNs < CONNECT_WAIT_NS) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        publish();
+        components.addTask(() -> follow(target));
+        components.addTask(this::publish);
+        return address();
+    }
+
+    private Map<Setting<?>, String> awaitAddresses(
+            final ProxyTarget target, final Path directory, final Components components) {
+        Map<Setting<?>, String> addresses = target.current();
+        if (addresses.isEmpty()) {
+            ServerLog.writeLater(
+                    Level.WARN,
+                    "the proxy waits for fencegate up: dir=" + directory
+                            + "; for other servers, set client.sequencer.endpoints and client.gateway.channel");
+        }
+        while (addresses.isEmpty()) {
+            publish();
+            LockSupport.parkNanos(POLL_NS);
+            components.checkDuringStartUp();
+            addresses = target.current();
+        }
+        return addresses;
+    }
+
+    private void start(final Map<Setting<?>, String> addresses) {
+        try {
+            final Configuration settings = configuration.with(addresses, "the servers");
+            ProxySettings.requireSequencerTokens(settings);
+            final ClientConfig client = ClientSettings.of(settings, settings.text(Settings.CLIENT_AERON_DIRECTORY))
+                    .withLogin(login);
+            proxy = Proxy.launch(
+                    config,
+                    ClientBackend.connect(client),
+                    failure -> ProcessHalt.halt(ExitCode.IMPOSSIBLE, "role=proxy", failure));
+        } catch (final IllegalArgumentException | UncheckedIOException unusable) {
+            throw new ConfigurationException(unusable.getMessage());
+        }
+        servers = addresses;
+        config = ProxySettings.read(configuration, proxy.address().getPort());
+        ServerLog.writeLater(
+                Level.INFO,
+                "proxy started: listen=" + address() + " tls=" + config.hasTls() + " loginRequired="
+                        + config.loginRequired());
+        if (login.principal().isNamed() && !config.loginRequired()) {
+            ServerLog.writeLater(
+                    Level.WARN,
+                    "connections without AUTH have the rights of client.credentials.file: principal="
+                            + login.principal().name());
+        }
+    }
+
+    /** A restarted {@code up} has new ports. A failed launch is repeated, because the cause may be temporary. */
+    private void follow(final ProxyTarget target) {
+        try {
+            final Map<Setting<?>, String> addresses = target.current();
+            if (!addresses.isEmpty() && (proxy == null || !addresses.equals(servers))) {
+                if (proxy != null) {
+                    ServerLog.writeLater(Level.INFO, "the servers have moved, so the proxy closes its connections");
+                    stop();
+                }
+                start(addresses);
+            }
+        } catch (final ConfigurationException unusable) {
+            warn("the proxy cannot follow its servers: " + unusable.getMessage());
+        }
+    }
+
+    private void stop() {
+        final Proxy stopped = proxy;
+        proxy = null;
+        CloseHelper.close(stopped);
+    }
+
+    /** A stuck event loop stops the heartbeat, and so fails the liveness check. */
+    private void publish() {
+        if (proxy != null && !proxy.isRunning()) {
+            return;
+        }
+        updateReadiness();
+        final Map<String, Object> values = new LinkedHashMap<>();
+        values.put("READINESS", readiness);
+        values.put("LISTEN", address());
+        values.put("CONNECTIONS_MAX", config.connections());
+        for (final ProxyCounter counter : ProxyCounter.values()) {
+            values.put(counter.name(), proxy == null ? 0 : proxy.counter(counter));
+        }
+        try {
+            counters.write(values);
+        } catch (final IOException | CommandException unwritable) {
+            warn("the proxy cannot publish its counters: " + Failures.reason(unwritable));
+        }
+    }
+
+    private void updateReadiness() {
+        final String unreachable = proxy == null ? null : proxy.unreachableServer();
+        final String next;
+        if (unreachable != null) {
+            next = "NO_" + unreachable.toUpperCase(Locale.ROOT);
+        } else {
+            next = proxy == null ? STARTING : READY;
+        }
+        if (!next.equals(readiness)) {
+            ServerLog.writeLater(Level.INFO, "the proxy's state has changed: readiness=" + next);
+            readiness = next;
+        }
+    }
+
+    /** Logs a recurring problem once. */
+    private void warn(final String message) {
+        if (!message.equals(lastWarning)) {
+            ServerLog.writeLater(Level.WARN, message);
+            lastWarning = message;
+        }
+    }
+
+    private String address() {
+        return ProxySettings.host(configuration) + ":" + config.listen().getPort();
+    }
+}

@@ -1,0 +1,73 @@
+package io.fencegate.app.proxy;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.Settings;
+import io.fencegate.proxy.ProxyConfig;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+
+/** Reads and validates the {@code proxy.*} settings. Thread-safe. */
+public final class ProxySettings {
+    private ProxySettings() {}
+
+    /**
+     * Checks that the servers of {@code up} can serve its proxy, if it has one.
+     *
+     * @throws ConfigurationException if they cannot
+     */
+    public static void requireFitForUp(final Configuration configuration) {
+        if (configuration.get(Settings.PROXY_LISTEN).isEmpty()) {
+            return;
+        }
+        requireSequencerTokens(configuration);
+        final boolean hasLogins =
+                configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
+                        && configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent();
+        if (configuration.get(Settings.PROXY_LOGIN_REQUIRED) && !hasLogins) {
+            throw new ConfigurationException("proxy.login.required=true, but the servers cannot check a login;"
+                    + " set sequencer.credentials.file and gateway.credentials.file");
+        }
+    }
+
+    /** Refuses an external issuer, whose locks the proxy cannot take. */
+    static void requireSequencerTokens(final Configuration configuration) {
+        if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            throw new ConfigurationException("the proxy needs a sequencer, but tokens.issuer="
+                    + configuration.text(Settings.TOKENS_ISSUER) + "; run this system without a proxy");
+        }
+    }
+
+    /** Returns the host of {@code proxy.listen}, as it is written there. */
+    static String host(final Configuration configuration) {
+        final String listen = configuration.text(Settings.PROXY_LISTEN);
+        return listen.substring(0, listen.lastIndexOf(':'));
+    }
+
+    /** Returns the port of {@code proxy.listen}. */
+    static int port(final Configuration configuration) {
+        final String listen = configuration.text(Settings.PROXY_LISTEN);
+        return Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
+    }
+
+    /**
+     * Returns the proxy's settings for a port.
+     *
+     * @throws ConfigurationException if the host is unknown, or the address lacks the protection that it needs
+     */
+    static ProxyConfig read(final Configuration configuration, final int port) {
+        try {
+            return new ProxyConfig(
+                    new InetSocketAddress(host(configuration), port),
+                    configuration.get(Settings.PROXY_TLS_CERTIFICATE).orElse(null),
+                    configuration.get(Settings.PROXY_TLS_KEY).orElse(null),
+                    configuration.get(Settings.PROXY_TLS_CLIENT_CA).orElse(null),
+                    configuration.get(Settings.PROXY_LOGIN_REQUIRED),
+                    configuration.get(Settings.PROXY_INSECURE),
+                    configuration.get(Settings.PROXY_CONNECTIONS),
+                    Duration.ofMillis(configuration.get(Settings.PROXY_IDLE_TIMEOUT)));
+        } catch (final IllegalArgumentException invalid) {
+            throw new ConfigurationException(invalid.getMessage());
+        }
+    }
+}

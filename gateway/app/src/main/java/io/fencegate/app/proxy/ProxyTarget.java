@@ -1,0 +1,103 @@
+package io.fencegate.app.proxy;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.Source;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.DriverFiles;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.ServerEndpoints;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Finds a proxy's servers and its media driver.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class ProxyTarget {
+    private static final List<Setting<?>> ADDRESSES = List.of(
+            Settings.CLIENT_AERON_DIRECTORY,
+            Settings.CLIENT_SEQUENCER_ENDPOINTS,
+            Settings.CLIENT_GATEWAY_CHANNEL,
+            Settings.TOKENS_ISSUER);
+
+    private final Supplier<Map<String, String>> source;
+
+    private ProxyTarget(final Supplier<Map<String, String>> source) {
+        this.source = source;
+    }
+
+    /** Returns the servers of this process. */
+    public static ProxyTarget of(final ServerEndpoints endpoints) {
+        final Map<String, String> values = Map.copyOf(endpoints.values());
+        return new ProxyTarget(() -> values);
+    }
+
+    /**
+     * Returns the servers of the {@code client.*} settings, with an embedded media driver if they need one. Without such
+     * settings, it returns those of the data directory's {@code up}, whenever that runs.
+     *
+     * @throws ConfigurationException if the settings name only one of the two servers
+     */
+    public static ProxyTarget find(
+            final Configuration configuration, final Path directory, final Components components) {
+        final boolean hasSequencer =
+                !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
+        final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
+        if (!hasSequencer && gateway.isEmpty()) {
+            return new ProxyTarget(() -> readEndpoints(DataDirectory.endpointsFile(directory)));
+        }
+        if (!hasSequencer || gateway.isEmpty()) {
+            throw new ConfigurationException("the proxy needs a sequencer and a gateway: set both"
+                    + " client.sequencer.endpoints and client.gateway.channel, or neither to use a local fencegate up");
+        }
+        final Path driver = configuration
+                .get(Settings.CLIENT_AERON_DIRECTORY)
+                .orElseGet(() -> gateway.startsWith("aeron:ipc")
+                        ? Drivers.directory(configuration, directory)
+                        : launchDriver(configuration, components));
+        return of(new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, driver.toString()));
+    }
+
+    /** Returns the settings that complete the configuration now, or none while {@code up} does not run. */
+    Map<Setting<?>, String> current() {
+        final Map<String, String> values = source.get();
+        final Map<Setting<?>, String> addresses = new HashMap<>();
+        for (final Setting<?> setting : ADDRESSES) {
+            if (values.containsKey(setting.name())) {
+                addresses.put(setting, values.get(setting.name()));
+            }
+        }
+        return addresses;
+    }
+
+    private static Path launchDriver(final Configuration configuration, final Components components) {
+        final Path driver =
+                Path.of(components.add(Drivers.launchEmbedded(configuration)).aeronDirectoryName());
+        DriverFiles.watchOwn(driver, components);
+        return driver;
+    }
+
+    private static Map<String, String> readEndpoints(final Path file) {
+        if (Files.notExists(file)) {
+            return Map.of();
+        }
+        try {
+            return Source.file(file).values();
+        } catch (final ConfigurationException unreadable) {
+            // A stopping server may have just removed it.
+            if (Files.notExists(file)) {
+                return Map.of();
+            }
+            throw unreadable;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.login.LoginFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Turns the {@code client.*} settings into the client library's, for commands and the proxy. Thread-safe. */
+public final class ClientSettings {
+    private ClientSettings() {}
+
+    /** Returns the addresses, timeouts, label and idle strategy, without a login. It may wait for the name service. */
+    public static ClientConfig of(final Configuration configuration, final String aeronDirectoryName) {
+        final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(configuration.get(Settings.CLIENT_TIMEOUT));
+        ClientConfig config = ClientConfig.of(aeronDirectoryName)
+                .withTimeouts(
+                        timeoutNs,
+                        Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS),
+                        Math.min(timeoutNs, ClientConfig.CONNECT_TIMEOUT_DEFAULT_NS))
+                .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
+        final String label = configuration.get(Settings.CLIENT_LABEL);
+        if (!label.isEmpty()) {
+            config = config.withLabel(label);
+        }
+        final String sequencer = configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        if (!sequencer.isEmpty()) {
+            config = config.withSequencer(sequencer, Hosts.replyChannel(configuration));
+        }
+        final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
+        return gateway.isEmpty() ? config : config.withGateway(gateway);
+    }
+
+    /**
+     * Returns the login in {@code client.credentials.file}, or {@link Login#NONE} if that is not set.
+     *
+     * @throws CommandException USAGE if the file is unusable
+     */
+    public static Login login(final Configuration configuration) {
+        final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
+        if (file.isEmpty()) {
+            return Login.NONE;
+        }
+        try {
+            final Login login = LoginFile.read(file.get());
+            return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
+        } catch (final IllegalArgumentException noLogin) {
+            throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot read the credentials: file=" + file.get() + " reason="
+                            + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
+        }
+    }
+}
