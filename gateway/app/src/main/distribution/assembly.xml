@@ -74,6 +74,16 @@
             <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
+            <!-- SBE generates codecs for other languages from these. -->
+            <directory>${root.directory}/codecs/src/main/sbe</directory>
+            <outputDirectory>schemas</outputDirectory>
+            <includes>
+                <include>*.xml</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
             <directory>src/main/distribution</directory>
             <outputDirectory>/</outputDirectory>
             <includes>

@@ -36,6 +36,7 @@ class DebianPackageIT {
                 "-rwxr-xr-x root/root .* ./usr/lib/fencegate/bin/fencegate",
                 "lrw.* ./usr/bin/fencegate -> ../lib/fencegate/bin/fencegate",
                 "-rw-r--r-- root/root .* ./usr/lib/systemd/system/fencegate-sequencer@.service",
+                "-rw-r--r-- root/root .* ./usr/lib/systemd/system/fencegate-proxy.service",
                 "-rw-r--r-- root/root .* ./usr/share/bash-completion/completions/fencegate",
                 "-rw-r--r-- root/root .* ./usr/share/doc/fencegate/copyright",
                 "-rw-r--r-- root/root .* ./etc/fencegate/fencegate.properties")) {

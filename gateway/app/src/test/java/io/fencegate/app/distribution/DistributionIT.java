@@ -58,12 +58,16 @@ class DistributionIT {
                 "CHANGELOG.md",
                 "sample/three-nodes/fencegate.properties",
                 "sample/replicated/fencegate.properties",
+                "schemas/fencegate-wire.xml",
+                "schemas/fencegate-journal.xml",
+                "schemas/fencegate-snapshot.xml",
+                "systemd/fencegate-proxy.service",
                 "systemd/fencegate-gateway-member@.service",
                 "systemd/fencegate-sequencer@.service")) {
             assertTrue(Files.isRegularFile(home.resolve(file)), file);
         }
         final String completion = Files.readString(home.resolve("completion/fencegate.bash"));
-        for (final String command : List.of("acquire", "sequencer", "gateway", "audit")) {
+        for (final String command : List.of("acquire", "sequencer", "gateway", "proxy", "audit")) {
             assertTrue(completion.contains(command), command);
         }
     }
