@@ -49,6 +49,7 @@
             </includes>
             <excludes>
                 <exclude>**/target/**</exclude>
+                <exclude>**/node_modules/**</exclude>
             </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
