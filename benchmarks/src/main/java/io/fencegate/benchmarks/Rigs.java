@@ -11,6 +11,7 @@ import io.fencegate.benchmarks.latency.SessionsRig;
 import io.fencegate.benchmarks.latency.TailRig;
 import io.fencegate.benchmarks.logs.LogRig;
 import io.fencegate.benchmarks.peers.PeersRig;
+import io.fencegate.benchmarks.proxy.ProxyRig;
 import io.fencegate.benchmarks.recovery.RecoveryRig;
 import io.fencegate.benchmarks.recovery.RestartRig;
 import io.fencegate.benchmarks.rig.Rig;
@@ -48,6 +49,7 @@ final class Rigs {
             new MatrixRig(),
             new OfferedLoadRig(HOME),
             new TailRig(HOME),
+            new ProxyRig(HOME),
             PeersRig.of(HOME));
 
     private Rigs() {}

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * Decides when a subject is warm: it has done enough operations for the optimising compiler to have seen them, and the
  * compiler threads of its JVMs have been nearly idle in the last blocks. One thread.
  */
-final class WarmUp {
+public final class WarmUp {
     /** HotSpot's optimising compiler takes a method after at most 15,000 calls. */
     private static final long OPERATIONS_MIN = 20_000;
 
@@ -36,7 +36,8 @@ final class WarmUp {
         Sample block(Subject subject, long durationNs) throws Exception;
     }
 
-    WarmUp(final Duration max) {
+    /** Starts a warm-up that lasts for at most {@code max}. */
+    public WarmUp(final Duration max) {
         maxNs = max.toNanos();
     }
 
@@ -64,12 +65,12 @@ final class WarmUp {
     }
 
     /** Returns the length of the next block, or 0 if the subject is warm or the time is up. */
-    long nextBlockNs() {
+    public long nextBlockNs() {
         return isSettled() ? 0 : Math.min(BLOCK_NS, Math.max(0, maxNs - elapsedNs));
     }
 
     /** Counts a block, during which the compilers used so much CPU time. */
-    void onBlock(final Block block, final long compilerNs) {
+    public void onBlock(final Block block, final long compilerNs) {
         operations += block.exchanges();
         elapsedNs += block.elapsedNs();
         quietBlocks = compilerNs <= COMPILER_SHARE_MAX * block.elapsedNs() ? quietBlocks + 1 : 0;

@@ -22,6 +22,7 @@ public final class FencegateServer implements AutoCloseable {
     private static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
 
     private final List<String> udp = FreeEndpoints.find(2);
+    private final List<String> launcher;
     private final Path endpointsFile;
     private final ServerProcess process;
     private final boolean spins;
@@ -43,6 +44,7 @@ public final class FencegateServer implements AutoCloseable {
             final boolean isSynced,
             final String... settings)
             throws IOException {
+        this.launcher = launcher;
         final String durability = isSynced ? "disk" : "process";
         final List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("up", "--nodes=1", "--attached", "--profile=" + profile, "--dir=" + directory));
@@ -62,6 +64,16 @@ public final class FencegateServer implements AutoCloseable {
         endpointsFile = DataDirectory.endpointsFile(directory);
         spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
         process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
+    }
+
+    /** Starts {@code fencegate proxy} over IPC, with a directory for its log and one more JVM flag, and waits for it. */
+    public ServerProcess startProxy(final Path directory, final String jvmFlag) throws IOException {
+        final int port = ServerProcess.freePort();
+        final String jvmFlags = System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "") + " " + jvmFlag;
+        final List<String> command = new ArrayList<>(List.of("env", "FENCEGATE_JVM_ARGS=" + jvmFlags));
+        command.addAll(launcher);
+        command.addAll(List.of("proxy", "--dir=" + endpointsFile.getParent(), "--set=proxy.listen=127.0.0.1:" + port));
+        return ServerProcess.start(command, directory, port, "TERM", ServerProcess::hasPrintedReady);
     }
 
     /** How clients on this host reach it. @return the file that the server wrote */

@@ -57,7 +57,8 @@ public record Subject(String name, List<ProcessHandle> servers, List<LoadProcess
                 block, Math.max(0, cpuNs(family) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);
     }
 
-    private static long cpuNs(final List<ProcessHandle> processes) {
+    /** Returns the CPU time that processes have used so far. */
+    public static long cpuNs(final List<ProcessHandle> processes) {
         return processes.stream()
                 .flatMap(process -> process.info().totalCpuDuration().stream())
                 .mapToLong(Duration::toNanos)

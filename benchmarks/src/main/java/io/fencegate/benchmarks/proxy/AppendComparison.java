@@ -1,0 +1,155 @@
+package io.fencegate.benchmarks.proxy;
+
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.measure.Paired;
+import io.fencegate.benchmarks.peers.WarmUp;
+import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.peers.subject.CompilerTime;
+import io.fencegate.benchmarks.peers.subject.Subject;
+import io.fencegate.benchmarks.rig.Effort;
+import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.rig.WrongAnswerException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+/**
+ * Compares appends through the proxy with Redis's token-checking script, both loaded by {@code redis-benchmark}.
+ *
+ * @param run of the rig
+ * @param program the path of {@code redis-benchmark}
+ * @param directory for its output
+ * @param server the sequencer and the gateway
+ * @param proxy their proxy
+ * @param redis the other server
+ */
+record AppendComparison(
+        Run run, Path program, Path directory, FencegateServer server, ServerProcess proxy, ServerProcess redis) {
+    static final String P50 = "proxy: blocking append, p50";
+    static final String RATE = "proxy: appends of 50 connections, 16 in each pipeline";
+    static final Goal P50_GOAL = Goal.atMost(1.2);
+    static final Goal RATE_GOAL = Goal.atLeast(2);
+
+    /** The script of the peers' jobs, in {@code RedisStreamPeer}. */
+    private static final String WRITE = """
+            if tonumber(ARGV[1]) < tonumber(redis.call('GET', KEYS[1])) then return 0 end
+            redis.call('XADD', KEYS[2], '*', 'v', ARGV[2])
+            return 1
+            """;
+
+    private static final String PAYLOAD = "x".repeat(64);
+    private static final Measure.Names NAMES = new Measure.Names("Fencegate", "Redis");
+
+    /** A block, and the CPU time of its servers divided by its length. */
+    private record Sample(Block block, double cores) {}
+
+    List<Measure> measure() throws Exception {
+        final WarmUp blockingWarmUp = newWarmUp();
+        final Paired<Sample> blocking = compare("blocking", new RedisBenchmark.Load(1, 1), blockingWarmUp);
+        final WarmUp pipelinedWarmUp = newWarmUp();
+        final Paired<Sample> pipelined = compare("pipelined", new RedisBenchmark.Load(50, 16), pipelinedWarmUp);
+        return List.of(
+                Measure.ratio("", P50, P50_GOAL, blocking, sample -> sample.block.p50Us(), NAMES, "us")
+                        .withNote("redis-benchmark reports latency in steps of 8 us")
+                        .withNote(describe(blockingWarmUp, blocking)),
+                Measure.ratio(
+                        "",
+                        "proxy: blocking append, mean time from one to the next",
+                        Goal.reported(),
+                        blocking,
+                        sample -> 1e6 / sample.block.rate(),
+                        NAMES,
+                        "us"),
+                Measure.ratio("", RATE, RATE_GOAL, pipelined, sample -> sample.block.rate(), NAMES, "writes/s")
+                        .withNote(describe(pipelinedWarmUp, pipelined)));
+    }
+
+    private WarmUp newWarmUp() {
+        return new WarmUp(Duration.ofSeconds(size(0, 15, 60)));
+    }
+
+    private Paired<Sample> compare(final String name, final RedisBenchmark.Load load, final WarmUp warmUp)
+            throws Exception {
+        run.tell(name + " appends");
+        final List<ProcessHandle> ours = List.of(server.handle(), proxy.handle());
+        final long blockNs = Duration.ofMillis(size(50, 1_000, 2_000)).toNanos();
+        try (RespConnection toProxy = new RespConnection(proxy.port(), ProxyRig.TIMEOUT_MS);
+                RespConnection toRedis = new RespConnection(redis.port(), ProxyRig.TIMEOUT_MS)) {
+            final Replies.Lock lock = Replies.lock(toProxy.call("FG.ACQUIRE", name, ProxyRig.TTL_MS));
+            final RedisBenchmark append = benchmark(load, proxy, List.of("FG.APPEND", lock.ticket(), "*", PAYLOAD));
+            final RedisBenchmark script = benchmark(load, redis, loadScript(toRedis, name));
+            final CompilerTime compilers = new CompilerTime(new Subject(name, ours, List.of()));
+            while (warmUp.nextBlockNs() > 0 && !run.isStopped()) {
+                warmUp.onBlock(append.block(warmUp.nextBlockNs()), compilers.advanceNs());
+            }
+            final Callable<Sample> ourTurn = () -> {
+                final long before = records(toProxy, name);
+                final Sample sample = sample(append, blockNs, ours);
+                return checked(sample, records(toProxy, name) - before);
+            };
+            final Callable<Sample> theirTurn = () -> {
+                toRedis.call("DEL", name);
+                final Sample sample = sample(script, blockNs, List.of(redis.handle()));
+                return checked(sample, (Long) toRedis.call("XLEN", name));
+            };
+            return run.turns(size(0, 2, 2), size(1, 10, 20))
+                    .run(ourTurn, () -> proxy.whileSuspended(() -> server.whileSuspended(theirTurn)));
+        }
+    }
+
+    /** Prepares Redis as the peers' jobs do, and returns the command that appends to a stream. */
+    private static List<String> loadScript(final RespConnection redis, final String stream) throws IOException {
+        redis.call("CONFIG", "SET", "auto-aof-rewrite-percentage", 0);
+        redis.call("SET", "fence", 1);
+        return List.of("EVALSHA", (String) redis.call("SCRIPT", "LOAD", WRITE), "2", "fence", stream, "1", PAYLOAD);
+    }
+
+    private RedisBenchmark benchmark(
+            final RedisBenchmark.Load load, final ServerProcess target, final List<String> command) {
+        return new RedisBenchmark(program, directory.resolve("redis-benchmark.csv"), load, target.port(), command);
+    }
+
+    private static Sample sample(final RedisBenchmark benchmark, final long blockNs, final List<ProcessHandle> servers)
+            throws IOException, InterruptedException {
+        final long cpuNs = Subject.cpuNs(servers);
+        final Block block = benchmark.block(blockNs);
+        return new Sample(block, (Subject.cpuNs(servers) - cpuNs) / (double) block.elapsedNs());
+    }
+
+    private static long records(final RespConnection proxy, final String name) throws IOException {
+        final Replies.Entry last = Replies.entry(proxy.call("FG.GET", name));
+        if (last != null && !PAYLOAD.equals(new String(last.payload(), StandardCharsets.US_ASCII))) {
+            throw new WrongAnswerException("the last record has another payload: offset=" + last.offset());
+        }
+        return last == null ? 0 : last.offset() + 1;
+    }
+
+    private static Sample checked(final Sample sample, final long stored) {
+        if (stored != sample.block.exchanges()) {
+            throw new WrongAnswerException("acknowledged=" + sample.block.exchanges() + " stored=" + stored);
+        }
+        return sample;
+    }
+
+    private static String describe(final WarmUp warmUp, final Paired<Sample> pairs) {
+        final String cores = pairs.isEmpty()
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "; cores used by proxy and server: %.2f, by Redis: %.2f",
+                        pairs.subject(Sample::cores).median(),
+                        pairs.floor(Sample::cores).median());
+        return "warm-up: " + warmUp + cores;
+    }
+
+    private int size(final int smoke, final int quick, final int full) {
+        return run.effort() == Effort.SMOKE ? smoke : run.effort() == Effort.QUICK ? quick : full;
+    }
+}

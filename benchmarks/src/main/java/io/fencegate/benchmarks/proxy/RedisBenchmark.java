@@ -1,0 +1,84 @@
+package io.fencegate.benchmarks.proxy;
+
+import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.rig.WrongAnswerException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+
+/** Runs blocks of {@code redis-benchmark} that repeat one command at one server. One thread. */
+final class RedisBenchmark {
+    private static final long TIMEOUT_S = 120;
+    private static final double RATE_FIRST = 2_000;
+
+    private final List<String> options;
+    private final List<String> command;
+    private final Path output;
+    private final int window;
+    private double rate = RATE_FIRST;
+
+    /**
+     * How a server is loaded.
+     *
+     * @param connections their number
+     * @param depth the commands that each sends before it waits for their replies
+     */
+    record Load(int connections, int depth) {}
+
+    RedisBenchmark(final Path program, final Path output, final Load load, final int port, final List<String> command) {
+        this.output = output;
+        this.command = command;
+        window = load.connections * load.depth;
+        options = Stream.of(program, "-h", "127.0.0.1", "-p", port, "-c", load.connections, "-P", load.depth, "--csv")
+                .map(Object::toString)
+                .toList();
+    }
+
+    /** Sends as many commands as the last block's rate allows in that time. The histogram holds only their median. */
+    Block block(final long durationNs) throws IOException, InterruptedException {
+        // With a multiple of the depth, the program sends exactly this many.
+        final long requests = Math.max(1, Math.round(rate * durationNs / 1e9 / window)) * window;
+        final Process process = new ProcessBuilder(Stream.of(options, List.of("-n", Long.toString(requests)), command)
+                        .flatMap(List::stream)
+                        .toList())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
+                throw new WrongAnswerException("redis-benchmark did not end: seconds=" + TIMEOUT_S);
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+        final Block block = parse(process.exitValue(), Files.readString(output), requests);
+        rate = Math.min(block.rate(), 10 * rate);
+        return block;
+    }
+
+    /** Reads the program's CSV output. It reports an error reply on a line of its own, and then exits with 1. */
+    static Block parse(final int exitCode, final String output, final long requests) {
+        final List<String> lines = output.lines().toList();
+        if (exitCode != 0 || lines.size() < 2 || output.contains("Error from server")) {
+            throw new WrongAnswerException("redis-benchmark failed: exitCode=" + exitCode + " output=" + lines);
+        }
+        final List<String> names = fields(lines.get(lines.size() - 2));
+        final List<String> values = fields(lines.get(lines.size() - 1));
+        if (!names.contains("p50_latency_ms")) {
+            throw new IllegalStateException("redis-benchmark reports no p50; version 6.2 or newer is needed");
+        }
+        final double rate = Double.parseDouble(values.get(names.indexOf("rps")));
+        final double p50Ms = Double.parseDouble(values.get(names.indexOf("p50_latency_ms")));
+        final Histogram histogram = Block.emptyHistogram();
+        histogram.recordValueWithCount(Math.round(p50Ms * 1e6), requests);
+        return new Block(Math.round(requests / rate * 1e9), histogram);
+    }
+
+    private static List<String> fields(final String line) {
+        return List.of(line.replace("\"", "").split(","));
+    }
+}
