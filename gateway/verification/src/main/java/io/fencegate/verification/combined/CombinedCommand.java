@@ -29,9 +29,10 @@ import picocli.CommandLine.Option;
         name = "combined",
         description = {
             "Test the packaged product's features together.",
-            "Clients write, delete and follow on a single and a replicated partition, while checkpoints, retention,"
-                    + " backups, restores, imports, full disks, stops and kills happen in random order. The gateways,"
-                    + " the followers and every backup are compared with a model. Needs root, nftables and iproute2."
+            "Clients write, delete and follow on a single and a replicated partition, also through proxies, while"
+                    + " checkpoints, retention, backups, restores, imports, full disks, stops and kills happen in"
+                    + " random order. The gateways, the followers and every backup are compared with a model."
+                    + " Needs root, nftables and iproute2."
         },
         footer = {
             "",

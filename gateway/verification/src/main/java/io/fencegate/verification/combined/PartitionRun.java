@@ -8,13 +8,14 @@ import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.combined.system.ProxyProcess;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One partition with its gateway, its clients and the model of its contents. Not thread-safe. */
+/** One partition with its gateway, its proxy, its clients and the model of its contents. Not thread-safe. */
 final class PartitionRun implements AutoCloseable {
     private static final int PORT_FIRST = 13200;
     private static final int PORTS_PER_PARTITION = 100;
@@ -26,6 +27,7 @@ final class PartitionRun implements AutoCloseable {
     private final WriteLoad load;
     private final Followers followers;
     private Gateway gateway;
+    private ProxyProcess proxy;
     private int gateways;
     private long trimmed;
 
@@ -69,6 +71,10 @@ final class PartitionRun implements AutoCloseable {
         return gateway;
     }
 
+    ProxyProcess proxy() {
+        return proxy;
+    }
+
     /** Returns the most records that retention was seen to have removed. */
     long trimmed() {
         return trimmed;
@@ -97,6 +103,11 @@ final class PartitionRun implements AutoCloseable {
             gateway.close();
         }
         gateway = next;
+        if (isMoved) {
+            stopProxy();
+            proxy = new ProxyProcess(product, model.index(), channels());
+            proxy.start();
+        }
         gateway.start();
         if (isMoved) {
             load.connect(url());
@@ -110,6 +121,19 @@ final class PartitionRun implements AutoCloseable {
                 + IntStream.range(0, PartitionModel.COUNT)
                         .mapToObj(index -> index == model.index() ? gateway.addresses() : "127.0.0.1:" + portOf(index))
                         .collect(Collectors.joining(";"));
+    }
+
+    /** The same as {@link #url}, for the proxy. */
+    private String channels() {
+        return IntStream.range(0, PartitionModel.COUNT)
+                .mapToObj(index -> index == model.index() ? gateway.channel() : Gateway.channelOf(portOf(index)))
+                .collect(Collectors.joining(";"));
+    }
+
+    private void stopProxy() {
+        if (proxy != null) {
+            proxy.stop(true);
+        }
     }
 
     private static int portOf(final int partition) {
@@ -179,6 +203,7 @@ final class PartitionRun implements AutoCloseable {
     @Override
     public void close() {
         load.close();
+        stopProxy();
         followers.close();
         if (gateway != null) {
             gateway.close();

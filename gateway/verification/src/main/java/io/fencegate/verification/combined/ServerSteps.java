@@ -76,6 +76,12 @@ final class ServerSteps {
         partition.gateway().start();
     }
 
+    /** Stops the proxy, with SIGTERM or SIGKILL, and starts it again. */
+    void restartProxy() {
+        partition.proxy().stop(random.nextBoolean());
+        partition.proxy().start();
+    }
+
     /** Kills a node and deletes its witness, as a new container does. Its start must then apply a token ceiling. */
     void loseWitness() {
         final Gateway.Node node = anyNode();

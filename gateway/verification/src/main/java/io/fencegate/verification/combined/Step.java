@@ -9,6 +9,7 @@ enum Step {
     RETAIN(4, (servers, backups) -> servers.retain()),
     STOP(3, (servers, backups) -> servers.restart(true)),
     KILL(4, (servers, backups) -> servers.restart(false)),
+    RESTART_PROXY(2, (servers, backups) -> servers.restartProxy()),
     LOSE_WITNESS(2, (servers, backups) -> servers.loseWitness()),
     EXHAUST_RESERVE(1, (servers, backups) -> servers.exhaustReserve()),
     FILL_DISK(1, (servers, backups) -> servers.fillDisk()),

@@ -18,6 +18,7 @@ final class Totals {
     private long largeBatches;
     private long followedByOffset;
     private long keptRead;
+    private long proxied;
     private long ceilingsApplied;
 
     synchronized void onStep() {
@@ -41,6 +42,7 @@ final class Totals {
         snapshots += logs.snapshots();
         largeBatches += logs.largeBatches();
         followedByOffset += logs.followed();
+        proxied += logs.proxied();
         keptRead += partition.contents().keptRead();
     }
 
@@ -57,6 +59,7 @@ final class Totals {
                 .with("largeBatches", largeBatches)
                 .with("followedByOffset", followedByOffset)
                 .with("keptRead", keptRead)
+                .with("proxied", proxied)
                 .with("ceilingsApplied", ceilingsApplied);
     }
 }

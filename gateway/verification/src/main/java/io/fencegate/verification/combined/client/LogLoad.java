@@ -15,6 +15,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.combined.system.ProxyProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,8 @@ import java.util.function.LongSupplier;
 /**
  * Writes and follows a partition's two kept resources, and records that in the model. Two standbys take the ledger over,
  * append batches and take snapshots. The archive gets conditional appends and short trims, so that most of its records
- * have to outlive their segments. The counters are thread-safe; otherwise one thread at a time may call it.
+ * have to outlive their segments. A {@link ProxyLoad} holds it in turns with the Java client. The counters are
+ * thread-safe; otherwise one thread at a time may call it.
  */
 public final class LogLoad {
     private static final int SMALL_COUNT_MAX = 8;
@@ -38,6 +40,7 @@ public final class LogLoad {
     private final List<OffsetFollower> followers = new ArrayList<>();
     private final LogModel ledger;
     private final LogModel archive;
+    private final ProxyLoad remote;
     private final Random random;
     private FencegateConnection connection;
 
@@ -46,7 +49,13 @@ public final class LogLoad {
     LogLoad(final PartitionModel model, final Random random) {
         ledger = model.ledger();
         archive = model.archive();
+        remote = new ProxyLoad(archive, ProxyProcess.portOf(model.index()), random);
         this.random = random;
+    }
+
+    /** Returns the number of records that were acknowledged through the proxy. */
+    public long proxied() {
+        return remote.acknowledged();
     }
 
     /** Returns how often both resources were held without a failure, each time with a take-over of the ledger. */
@@ -90,12 +99,15 @@ public final class LogLoad {
         return new Standby(connection.log(ledger.name(), state), state);
     }
 
-    /** Holds each resource once. It throws what the library throws. */
+    /** Holds the ledger, and then the archive through the proxy and directly. It throws what the library throws. */
     void takeTurn() throws InterruptedException {
         followers.forEach(OffsetFollower::poll);
         holdLedger();
+        final boolean isProxyServing = remote.tryTurn(smallBatch(), smallBatch());
         holdArchive();
-        turns.incrementAndGet();
+        if (isProxyServing) {
+            turns.incrementAndGet();
+        }
     }
 
     private void holdLedger() throws InterruptedException {

@@ -162,6 +162,12 @@ public final class LogModel {
         }
     }
 
+    /** Checks a record of a reader that does not learn where batches end. */
+    public synchronized void checkRecord(final String source, final long offset, final StoredRecord stored) {
+        final boolean isLastOfBatch = offset >= 0 && offset < entries.size() && entries.get((int) offset).isLastOfBatch;
+        checkRecord(source, new OffsetRecord(offset, stored, false, isLastOfBatch));
+    }
+
     /** Returns the first offset from the given one on that no snapshot has taken. */
     public synchronized long skipChunks(final long from) {
         int offset = (int) from;

@@ -117,7 +117,12 @@ public final class Gateway implements AutoCloseable {
 
     /** Returns its Aeron channels. */
     public String channel() {
-        return join(member -> "aeron:udp?endpoint=" + endpoint(member, 0) + "|control=" + endpoint(member, 1));
+        return join(member -> channelOf(port + member * PORTS_PER_MEMBER));
+    }
+
+    /** Returns the Aeron channel of the single gateway or member that has a first port. */
+    public static String channelOf(final int port) {
+        return "aeron:udp?endpoint=127.0.0.1:" + port + "|control=127.0.0.1:" + (port + 1);
     }
 
     /** Starts every process that is down, and waits until all are ready. */

@@ -1,0 +1,132 @@
+package io.fencegate.verification.combined.client;
+
+import io.fencegate.benchmarks.proxy.Replies;
+import io.fencegate.benchmarks.proxy.RespConnection;
+import io.fencegate.verification.combined.model.LogModel;
+import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.combined.system.Product;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Holds a kept resource through the proxy, and records that in the model. One thread at a time may take a turn. */
+final class ProxyLoad {
+    /** Longer than the proxy's own timeout and the wait together. */
+    private static final int TIMEOUT_MS = 60_000;
+
+    private static final int TTL_MS = 3_000;
+    private static final int READ_COUNT = 50;
+    private static final Set<String> REFUSED = Set.of("STORAGE_FULL", "STALE_TOKEN", "LEASE_LOST");
+    private static final Set<String> UNANSWERED = Set.of("NOT_REACHABLE", "IN_DOUBT");
+
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final LogModel model;
+    private final int port;
+    private final Random random;
+
+    ProxyLoad(final LogModel model, final int port, final Random random) {
+        this.model = model;
+        this.port = port;
+        this.random = random;
+    }
+
+    long acknowledged() {
+        return acknowledged.get();
+    }
+
+    /** Locks, trims, appends two batches, reads and unlocks. Returns false if an injected fault explains a failure. */
+    boolean tryTurn(final List<byte[]> first, final List<byte[]> second) {
+        try (RespConnection proxy = new RespConnection(port, TIMEOUT_MS)) {
+            final Replies.Lock lock = Replies.lock(proxy.call("FG.ACQUIRE", model.name(), TTL_MS, "WAIT", TTL_MS));
+            if (lock == null) {
+                return false;
+            }
+            model.onOpened("a holder at the proxy", lock.nextOffset());
+            try {
+                write(proxy, lock, first, second);
+                read(proxy, lock.nextOffset());
+            } catch (final RespConnection.ErrorReply failed) {
+                requireExpected(failed);
+                proxy.call("FG.RELEASE", lock.ticket());
+                return false;
+            }
+            proxy.call("FG.RELEASE", ((List<?>) proxy.call("FG.RENEW", lock.ticket())).get(1));
+            return true;
+        } catch (final RespConnection.ErrorReply failed) {
+            requireExpected(failed);
+            return false;
+        } catch (final IOException restarting) {
+            return false;
+        }
+    }
+
+    private void write(
+            final RespConnection proxy, final Replies.Lock lock, final List<byte[]> first, final List<byte[]> second)
+            throws IOException {
+        // The first trim marks the resource as kept.
+        final long before = Math.min(lock.nextOffset(), model.offsetTrimmed() + random.nextInt(2));
+        model.addTrim(before);
+        proxy.call("FG.TRIM", lock.ticket(), before);
+        model.onTrimmed();
+        append(proxy, lock, lock.nextOffset(), first);
+        final Object repeated = proxy.call("FG.APPEND", lock.ticket(), lock.nextOffset(), first);
+        model.onAcknowledged((Long) repeated + first.size() - 1);
+        append(proxy, lock, "*", second);
+    }
+
+    private void append(
+            final RespConnection proxy, final Replies.Lock lock, final Object offset, final List<byte[]> batch)
+            throws IOException {
+        model.addBatch(lock.token(), batch);
+        try {
+            model.onAcknowledged((Long) proxy.call("FG.APPEND", lock.ticket(), offset, batch) + batch.size() - 1);
+            acknowledged.addAndGet(batch.size());
+        } catch (final RespConnection.ErrorReply failed) {
+            if (REFUSED.contains(failed.verdict())) {
+                model.onRefused();
+            }
+            throw failed;
+        }
+    }
+
+    /** Reads the oldest records, which may have outlived their segments, and those of this turn. */
+    private void read(final RespConnection proxy, final long offsetOwn) throws IOException {
+        final List<Replies.Entry> oldest =
+                Replies.entries(proxy.call("FG.READ", model.name(), "first", "COUNT", READ_COUNT));
+        check(oldest, model.offsetTrimmed(), Math.min(model.offsetTrimmed() + READ_COUNT, model.offsetCertain()));
+        check(
+                Replies.entries(proxy.call("FG.READ", model.name(), offsetOwn, "COUNT", READ_COUNT)),
+                offsetOwn,
+                model.offsetCertain());
+        check(
+                List.of(Replies.entry(proxy.call("FG.GET", model.name()))),
+                model.offsetCertain() - 1,
+                model.offsetCertain());
+    }
+
+    /** Checks that the records are consecutive from an offset, reach another, and are those of the model. */
+    private void check(final List<Replies.Entry> records, final long from, final long to) {
+        final String source = "a read of " + model.name() + " through the proxy";
+        long next = from;
+        for (final Replies.Entry record : records) {
+            if (record.offset() != next++) {
+                throw Product.violation(source + " returns offset " + record.offset() + " instead of " + (next - 1));
+            }
+            model.checkRecord(
+                    source,
+                    record.offset(),
+                    new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload())));
+        }
+        if (next < to) {
+            throw Product.violation(source + " ends at offset " + next + " instead of " + to);
+        }
+    }
+
+    private static void requireExpected(final RespConnection.ErrorReply failed) {
+        if (!REFUSED.contains(failed.verdict()) && !UNANSWERED.contains(failed.verdict())) {
+            throw Product.violation("the proxy replied: " + failed.getMessage());
+        }
+    }
+}
