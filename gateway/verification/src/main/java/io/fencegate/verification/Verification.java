@@ -11,6 +11,7 @@ import io.fencegate.verification.kills.KillsCommand;
 import io.fencegate.verification.network.NetworkCommand;
 import io.fencegate.verification.network.resilience.ResilienceCommand;
 import io.fencegate.verification.powercut.PowercutCommand;
+import io.fencegate.verification.proxies.ProxiesCommand;
 import io.fencegate.verification.simulator.seeds.VerifyCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,6 +51,7 @@ public final class Verification extends RootCommand {
                                         .addSubcommand(new KillsCommand(terminal))
                                         .addSubcommand(new NetworkCommand(terminal))
                                         .addSubcommand(new PowercutCommand(terminal))
+                                        .addSubcommand(new ProxiesCommand(terminal))
                                         .addSubcommand(new ResilienceCommand(terminal)))
                         .addSubcommand(new VerifyCommand(terminal)),
                 terminal,

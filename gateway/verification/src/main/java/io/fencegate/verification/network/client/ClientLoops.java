@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 
 /** What the clients do. Each method is the body of one thread, and returns soon after {@link #stop}. */
 final class ClientLoops {
+    static final String CONTENDED = "contended";
+
     private static final String STEADY = "steady";
-    private static final String CONTENDED = "contended";
     private static final Duration LONG_TTL = Duration.ofHours(24);
     private static final Duration SHORT_TTL = Duration.ofMillis(500);
     private static final Duration WAIT = Duration.ofSeconds(2);
@@ -43,11 +44,11 @@ final class ClientLoops {
     }
 
     /** Takes a short lease, writes beyond its expiry until fenced, and then tries to open the stale grant again. */
-    void contend(final RecordedClient client, final boolean isBlocking) {
+    void contend(final RecordedClient client, final String resource, final boolean isBlocking) {
         final Payload payload = new Payload(0);
         long lastToken = 0;
         while (isRunning) {
-            final Grant grant = client.acquire(CONTENDED, SHORT_TTL, WAIT);
+            final Grant grant = client.acquire(resource, SHORT_TTL, WAIT);
             if (grant == null || grant.token() == lastToken) {
                 client.poll(SHORT_TTL.toMillis());
                 continue;

@@ -34,17 +34,22 @@ public final class Clients {
     private final AtomicReference<String> failure = new AtomicReference<>();
 
     /** Starts the threads. */
-    public void start(final ClientConfig addresses) {
-        final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
+    public void start(final ClientConfig config) {
         start("steady", config, loops::writeSteadily);
-        start("blocking", config, client -> loops.contend(client, true));
-        start("pipelined", config, client -> loops.contend(client, false));
+        start("blocking", config, client -> loops.contend(client, ClientLoops.CONTENDED, true));
+        start("pipelined", config, client -> loops.contend(client, ClientLoops.CONTENDED, false));
         start("reader", config, loops::read);
         start("leases", config, loops::acquireAndRelease);
         start("bulk", config, loops::writeInBulk);
     }
 
-    private void start(final String name, final ClientConfig config, final Consumer<RecordedClient> loop) {
+    /** Starts only one thread, which takes short leases of a resource and writes until it is fenced. */
+    public void startContender(final ClientConfig config, final String resource) {
+        start("java-" + resource, config, client -> loops.contend(client, resource, false));
+    }
+
+    private void start(final String name, final ClientConfig addresses, final Consumer<RecordedClient> loop) {
+        final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
         final Thread thread = new Thread(
                 () -> {
                     try (FencegateClient connected = FencegateClient.connect(config)) {

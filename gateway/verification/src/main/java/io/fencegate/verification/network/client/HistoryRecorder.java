@@ -31,7 +31,7 @@ public final class HistoryRecorder {
     }
 
     /**
-     * RequestReader recorded events, and appends the contents of a journal.
+     * Sorts recorded events, and appends the contents of a journal.
      *
      * @param durability that of the gateway
      * @param journal the journal's directory, or null to append nothing
@@ -57,7 +57,7 @@ public final class HistoryRecorder {
     }
 
     /** Begins an event that happened at a time of {@link System#nanoTime()}. */
-    EventBuilder event(final long atNs, final String actor, final EventKind kind) {
+    public EventBuilder event(final long atNs, final String actor, final EventKind kind) {
         return Event.at(atNs - startNs, actor, kind);
     }
 

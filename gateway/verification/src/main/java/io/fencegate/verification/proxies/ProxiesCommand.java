@@ -1,0 +1,92 @@
+package io.fencegate.verification.proxies;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.verification.harness.IsolatedCommand;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Installation;
+import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.combined.system.Product;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code chaos proxies}: a checked history of remote clients, while their proxies are paused and killed. */
+@Command(
+        name = "proxies",
+        description = {
+            "Pause and kill the proxies of remote clients.",
+            "Redis clients and Java clients take the same resources over. The remote ones repeat their appends at"
+                    + " another proxy, and pause beyond their leases. The history is checked against the guarantees."
+                    + " Needs root, nftables and iproute2."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate chaos proxies --faults 100",
+            "",
+            "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
+        })
+public final class ProxiesCommand extends IsolatedCommand {
+    private static final int MEMBERS = 3;
+
+    @Option(names = "--faults", paramLabel = "N", defaultValue = "2", description = "Number of faults (default: 2).")
+    private int faults;
+
+    @Option(names = "--replicated", description = "Use a gateway of three members.")
+    private boolean isReplicated;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DIR",
+            description = "Save the history, the logs and the disks in this new directory.")
+    private Path keep;
+
+    /**
+     * Creates the command.
+     *
+     * @param terminal receives its output
+     */
+    public ProxiesCommand(final Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public Integer call() {
+        if (faults < 1) {
+            throw new CommandException(ExitCode.USAGE, "the number must be at least 1: --faults " + faults);
+        }
+        return isolate(Network::obstacle, keep, this::run);
+    }
+
+    private ExitCode run(final long seed) {
+        Deployment.mountRoot();
+        Shell.run("ip", "link", "set", "lo", "up");
+        final Path root = Deployment.ROOT.resolve("run");
+        Shell.run("mkdir", root.toString());
+        final Installation installation = new Installation(
+                Deployment.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
+        final Product product = new Product(installation, root, true);
+        final ResultLine summary = new ResultLine().with("seed", seed).with("faults", faults);
+        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
+            new ProxiesRun(terminal(), product, isReplicated ? MEMBERS : 1, new Random(seed))
+                    .run(driver.aeronDirectoryName(), faults, summary);
+        } finally {
+            product.supervisor().killAll();
+            if (keep != null) {
+                Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());
+            }
+        }
+        print(summary);
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,200 @@
+package io.fencegate.verification.proxies;
+
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.storage.durability.Durability;
+import io.fencegate.verification.checker.Properties;
+import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.combined.system.ProxyProcess;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.History;
+import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.network.client.HistoryRecorder;
+import io.fencegate.verification.proxies.Coverage.Case;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+/** Injects faults into the proxies of remote and Java holders, and checks their history. Not thread-safe. */
+final class ProxiesRun {
+    private static final int RESOURCES = 2;
+    private static final int REMOTE_PER_RESOURCE = 2;
+    private static final int GATEWAY_PORT = 13200;
+    private static final int EXTRA_FAULTS_MAX = 20;
+    private static final long FAILOVER_MS = 4_000;
+    private static final List<Property> REQUIRED = List.of(
+            Property.S1,
+            Property.S2,
+            Property.S3,
+            Property.S4,
+            Property.S5,
+            Property.S7,
+            Property.S8,
+            Property.S9,
+            Property.REFUSAL);
+
+    private final Clients javaClients = new Clients();
+    private final RemoteHistory remote = new RemoteHistory(javaClients.recorder());
+    private final Coverage coverage = new Coverage();
+    private final List<RemoteHolder> holders = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private final AtomicReference<String> failure = new AtomicReference<>();
+    private final Terminal terminal;
+    private final Product product;
+    private final Random random;
+    private final Gateway gateway;
+    private final List<ProxyProcess> proxies;
+
+    /** The faults, which a run takes in turn. */
+    private enum Fault {
+        PAUSE,
+        KILL,
+        PAUSE_AND_KILL,
+        STOP,
+        KILL_GATEWAY
+    }
+
+    /** Starts nothing yet. The gateway has one process, or as many members. */
+    ProxiesRun(final Terminal terminal, final Product product, final int members, final Random random) {
+        this.terminal = terminal;
+        this.product = product;
+        this.random = random;
+        final Map<String, String> settings = Map.of("gateway.warmup", "0", "journal.segment.length", "4m");
+        gateway = new Gateway(product, new Gateway.Layout("gateway", 0, members, GATEWAY_PORT, true, settings));
+        proxies = IntStream.range(0, RemoteHolder.PROXIES)
+                .mapToObj(index -> new ProxyProcess(product, index, gateway.channel()))
+                .toList();
+        product.supervisor().whileWaiting(javaClients::check);
+        product.supervisor().whileWaiting(this::checkHolders);
+    }
+
+    /** Runs the test and adds its counts to a summary. It throws a VIOLATION, after which the servers may still run. */
+    void run(final String aeronDirectory, final int faults, final ResultLine summary) {
+        final SupervisedServer sequencer = product.startSequencer();
+        proxies.forEach(ProxyProcess::start);
+        gateway.start();
+        product.await("the sequencer to be ready", sequencer::isReady);
+        awaitProxies();
+        startClients(ClientConfig.of(aeronDirectory)
+                .withSequencer("0=" + Product.SEQUENCER)
+                .withGateway(gateway.channel()));
+        for (int i = 0; i < faults; i++) {
+            final long takeOvers = coverage.count(Case.TAKE_OVER) + RESOURCES * REMOTE_PER_RESOURCE;
+            product.await("further take-overs", () -> coverage.count(Case.TAKE_OVER) >= takeOvers);
+            final Fault fault = Fault.values()[i % Fault.values().length];
+            terminal.printNotice("fault " + (i + 1) + "/" + faults + ": " + fault);
+            inject(fault);
+        }
+        // A slow machine can make a holder lose its lease before it reaches the other proxy.
+        for (int i = 0; i < EXTRA_FAULTS_MAX && coverage.count(Case.FAILOVER) == 0; i++) {
+            inject(Fault.PAUSE);
+        }
+        product.await("each of " + coverage.missing(), () -> coverage.missing().isEmpty());
+        holders.forEach(RemoteHolder::stop);
+        javaClients.stop();
+        product.await("the remote clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
+        checkHolders();
+        proxies.forEach(proxy -> proxy.stop(true));
+        gateway.stop(gateway.nodes(), true);
+        check(summary);
+    }
+
+    private void startClients(final ClientConfig config) {
+        new PartitionModel(0).names("shared-").limit(RESOURCES).forEach(resource -> {
+            javaClients.startContender(config, resource);
+            for (int i = 0; i < REMOTE_PER_RESOURCE; i++) {
+                final RemoteHistory.Client client = new RemoteHistory.Client("remote" + holders.size(), resource);
+                final RemoteHolder holder = new RemoteHolder(client, remote, coverage, new Random(random.nextLong()));
+                final Thread thread = new Thread(holder, client.actor());
+                thread.setUncaughtExceptionHandler(
+                        (source, thrown) -> failure.compareAndSet(null, client + " failed: " + thrown));
+                thread.setDaemon(true);
+                holders.add(holder);
+                threads.add(thread);
+                thread.start();
+            }
+        });
+    }
+
+    /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
+    private void inject(final Fault fault) {
+        holders.forEach(holder -> holder.keepAppending(true));
+        final int[] target = new int[1];
+        product.await("a remote holder to append", () -> {
+            target[0] = holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
+            return target[0] >= 0;
+        });
+        final ProxyProcess proxy = proxies.get(target[0]);
+        final long failovers = coverage.count(Case.FAILOVER);
+        javaClients.recorder().fault(fault + "-" + proxy.process());
+        switch (fault) {
+            case PAUSE, PAUSE_AND_KILL -> proxy.process().server().process().suspend();
+            case KILL, STOP -> proxy.stop(fault == Fault.STOP);
+            default -> {
+                gateway.stop(List.of(gateway.nodes().get(random.nextInt(gateway.nodes().size()))), false);
+                gateway.start();
+            }
+        }
+        if (fault != Fault.KILL_GATEWAY) {
+            product.supervisor().awaitAtMost(FAILOVER_MS, () -> coverage.count(Case.FAILOVER) > failovers);
+        }
+        if (fault == Fault.PAUSE) {
+            // The proxy wakes up with an old append, while its holder goes on elsewhere or has been replaced.
+            holders.forEach(holder -> holder.keepAppending(random.nextBoolean()));
+            product.supervisor().sleep(random.nextInt(1_000));
+            proxy.process().server().process().resume();
+        } else if (fault != Fault.KILL_GATEWAY) {
+            proxy.stop(false);
+            proxy.start();
+        }
+        holders.forEach(holder -> holder.keepAppending(false));
+        awaitProxies();
+    }
+
+    private void awaitProxies() {
+        product.supervisor().start(proxies.stream().map(ProxyProcess::process).toList());
+    }
+
+    private void checkHolders() {
+        if (failure.get() != null) {
+            throw Product.violation(failure.get());
+        }
+    }
+
+    private void check(final ResultLine summary) {
+        // A follower may have been stopped before it applied the last records.
+        final List<Event> journal = gateway.nodes().stream()
+                .map(node -> HistoryRecorder.history(List.of(), Durability.PROCESS, node.journal(), name -> true)
+                        .events())
+                .reduce((one, other) -> one.size() > other.size() ? one : other)
+                .orElseThrow();
+        final History history = remote.merge(javaClients.history(null).events(), journal);
+        try {
+            history.write(product.root().resolve("history.txt"));
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        final Findings findings = Properties.check(history);
+        if (!findings.violations().isEmpty()) {
+            throw Product.violation(findings.violations().get(0).toString());
+        }
+        List.of(Case.values()).forEach(each -> summary.with(each.toString(), coverage.count(each)));
+        for (final Property property : REQUIRED) {
+            if (findings.checkedCount(property) == 0) {
+                throw Product.violation("nothing was checked for " + property);
+            }
+            summary.with("checked" + property, findings.checkedCount(property));
+        }
+    }
+}

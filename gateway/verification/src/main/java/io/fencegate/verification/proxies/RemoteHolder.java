@@ -1,0 +1,299 @@
+package io.fencegate.verification.proxies;
+
+import io.fencegate.benchmarks.proxy.Replies;
+import io.fencegate.benchmarks.proxy.RespConnection;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.combined.system.ProxyProcess;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.Words;
+import io.fencegate.verification.proxies.Coverage.Case;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+
+/**
+ * A remote client that takes one resource over again and again, and moves to the next proxy when it gets no reply. An
+ * error that no fault explains ends it with an exception. It runs on a thread of its own, which another one controls.
+ */
+final class RemoteHolder implements Runnable {
+    /** The number of proxies. */
+    static final int PROXIES = 2;
+
+    private static final int TIMEOUT_MS = 700;
+    private static final int TTL_MS = 2_500;
+    private static final int TTL_SHORT_MS = 300;
+    private static final int WAIT_MS = 2_000;
+    private static final int APPENDS_MAX = 40;
+    private static final int APPENDS_PER_RENEWAL = 8;
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final Set<String> UNANSWERED = Set.of("NOT_REACHABLE", "IN_DOUBT");
+
+    private final RemoteHistory.Client client;
+    private final RemoteHistory history;
+    private final Coverage coverage;
+    private final Random random;
+    private RespConnection connection;
+    private int proxy;
+    private long offsetUnread;
+    private boolean isLastReadRemote = true;
+    private int tenures;
+    private volatile boolean isRunning = true;
+    private volatile boolean isSteady;
+    private volatile int steadyProxy = -1;
+
+    RemoteHolder(
+            final RemoteHistory.Client client,
+            final RemoteHistory history,
+            final Coverage coverage,
+            final Random random) {
+        this.client = client;
+        this.history = history;
+        this.coverage = coverage;
+        this.random = random;
+        proxy = random.nextInt(PROXIES);
+    }
+
+    /** Sets whether it keeps a lock that it has and appends without a break, so that a fault hits an append. */
+    void keepAppending(final boolean isOn) {
+        isSteady = isOn;
+    }
+
+    /** Returns the proxy through which it keeps appending, or -1. */
+    int steadyProxy() {
+        return steadyProxy;
+    }
+
+    void stop() {
+        isRunning = false;
+    }
+
+    @Override
+    public void run() {
+        history.onStarted(client);
+        while (isRunning) {
+            try {
+                hold();
+            } catch (final IOException unanswered) {
+                // The lease, if there is one, is left to expire.
+            }
+            steadyProxy = -1;
+        }
+        CloseHelper.quietClose(connection);
+    }
+
+    private void hold() throws IOException {
+        final boolean pauses = tenures % 4 == 1 && !isSteady;
+        final long calledNs = System.nanoTime();
+        final Replies.Lock lock = Replies.lock(call(
+                WAIT_MS + TIMEOUT_MS,
+                "FG.ACQUIRE",
+                client.resource(),
+                pauses ? TTL_SHORT_MS : TTL_MS,
+                "WAIT",
+                WAIT_MS));
+        if (lock == null) {
+            return;
+        }
+        tenures++;
+        history.onAcquired(client, calledNs, lock);
+        takeOver(lock);
+        if (pauses) {
+            pause(lock);
+        } else {
+            write(lock);
+        }
+    }
+
+    private void takeOver(final Replies.Lock lock) throws IOException {
+        while (offsetUnread < lock.nextOffset()) {
+            final List<Replies.Entry> records = Replies.entries(
+                    repeat("FG.READ", client.resource(), offsetUnread, "COUNT", 1 + random.nextInt(200)));
+            if (records.isEmpty()) {
+                throw Product.violation("a read from " + offsetUnread + " is empty below " + lock.nextOffset());
+            }
+            history.onRead(client, records);
+            offsetUnread += records.size();
+            isLastReadRemote = history.isRemote(records.get(records.size() - 1).token());
+        }
+        history.onTakenOver(client, lock.token());
+        coverage.add(Case.TAKE_OVER);
+        if (!isLastReadRemote) {
+            coverage.add(Case.TAKE_OVER_FROM_JAVA);
+        }
+    }
+
+    private void write(final Replies.Lock lock) throws IOException {
+        long offset = lock.nextOffset();
+        final int appends = 1 + random.nextInt(APPENDS_MAX);
+        for (int i = 1; isRunning && (i <= appends || isSteady); i++) {
+            steadyProxy = isSteady ? proxy : -1;
+            final List<byte[]> batch = nextBatch();
+            if (!append(lock, offset, batch) || i % APPENDS_PER_RENEWAL == 0 && !renew(lock)) {
+                break;
+            }
+            offset += batch.size();
+            LockSupport.parkNanos(REST_NS);
+        }
+        steadyProxy = -1;
+        try {
+            repeat("FG.RELEASE", lock.ticket());
+        } catch (final RespConnection.ErrorReply refused) {
+            require(refused, "LEASE_LOST");
+        }
+    }
+
+    /** Stops renewing until a successor has written. The checkers report it if the append then succeeds. */
+    private void pause(final Replies.Lock lock) throws IOException {
+        Replies.Entry last;
+        do {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TTL_SHORT_MS / 3));
+            last = last();
+        } while (last == null || last.token() < lock.token());
+        if (renew(lock)) {
+            throw Product.violation("the lease " + lock.token() + " was renewed after " + last.token() + " wrote");
+        }
+        if (!append(lock, last.offset() + 1, nextBatch())) {
+            coverage.add(Case.FENCED_AFTER_PAUSE);
+        }
+    }
+
+    /** Repeats an append until it has a verdict, and returns whether it was accepted. */
+    private boolean append(final Replies.Lock lock, final long offset, final List<byte[]> batch) throws IOException {
+        final Object[] command = {"FG.APPEND", lock.ticket(), offset, batch};
+        final long calledNs = System.nanoTime();
+        final int firstProxy = proxy;
+        final boolean hangsUp = !isSteady && random.nextInt(6) == 0;
+        boolean isRepeat = hangsUp;
+        String outcome = Words.IN_DOUBT;
+        long replied = Event.NO_OFFSET;
+        try {
+            final boolean isStored = hangsUp && hangUpAfter(command, lock, offset);
+            while (replied == Event.NO_OFFSET) {
+                try {
+                    replied = (Long) call(TIMEOUT_MS, command);
+                } catch (final IOException unanswered) {
+                    isRepeat = true;
+                    if (!isRunning) {
+                        throw unanswered;
+                    }
+                }
+            }
+            outcome = Verdict.ACCEPTED.name();
+            coverage.add(Case.APPEND);
+            if (isStored || !hangsUp && proxy != firstProxy) {
+                coverage.add(isStored ? Case.REPEAT_OF_STORED : Case.FAILOVER);
+            }
+            return true;
+        } catch (final RespConnection.ErrorReply refused) {
+            require(refused, Verdict.STALE_TOKEN.name());
+            outcome = isRepeat ? Words.IN_DOUBT : refused.verdict();
+            return false;
+        } finally {
+            history.onAppended(client, calledNs, lock, offset, batch, outcome, replied);
+        }
+    }
+
+    /**
+     * Sends an append and moves to the next proxy, as if the reply were lost. Then it either returns false at once, so
+     * that the repeat races with the original, or returns whether a read finds the append stored.
+     */
+    private boolean hangUpAfter(final Object[] command, final Replies.Lock lock, final long offset) throws IOException {
+        try {
+            connected().send(command);
+        } catch (final IOException broken) {
+            // Just as unanswered.
+        }
+        moveOn();
+        final Replies.Entry last = random.nextBoolean() ? last() : null;
+        return last != null && last.token() == lock.token() && last.offset() >= offset;
+    }
+
+    private boolean renew(final Replies.Lock lock) throws IOException {
+        try {
+            repeat("FG.RENEW", lock.ticket());
+            coverage.add(Case.RENEWAL);
+            return true;
+        } catch (final RespConnection.ErrorReply refused) {
+            require(refused, "LEASE_LOST");
+            return false;
+        }
+    }
+
+    private Replies.Entry last() throws IOException {
+        final long calledNs = System.nanoTime();
+        final Replies.Entry last = Replies.entry(repeat("FG.GET", client.resource()));
+        history.onLast(client, calledNs, last);
+        return last;
+    }
+
+    /** Calls one proxy after the other until there is a reply. It throws an IOException once it is stopped. */
+    private Object repeat(final Object... command) throws IOException {
+        while (isRunning) {
+            try {
+                return call(TIMEOUT_MS, command);
+            } catch (final IOException unanswered) {
+                // The next proxy gets it.
+            }
+        }
+        throw new IOException("stopped");
+    }
+
+    /** Calls the current proxy. If the outcome is unknown, it moves to the next one and throws an IOException. */
+    private Object call(final int timeoutMs, final Object... command) throws IOException {
+        try {
+            connected().timeout(timeoutMs);
+            return connection.call(command);
+        } catch (final IOException | RespConnection.ErrorReply failed) {
+            if (failed instanceof RespConnection.ErrorReply reply && !isUnanswered(command, reply)) {
+                throw reply;
+            }
+            moveOn();
+            LockSupport.parkNanos(REST_NS);
+            throw new IOException(failed);
+        }
+    }
+
+    /** An acquire is also without a result if its lease ends, or a successor opens, before its fence is raised. */
+    private static boolean isUnanswered(final Object[] command, final RespConnection.ErrorReply reply) {
+        return UNANSWERED.contains(reply.verdict())
+                || command[0].equals("FG.ACQUIRE")
+                        && Set.of("STALE_TOKEN", "LEASE_LOST").contains(reply.verdict());
+    }
+
+    private RespConnection connected() throws IOException {
+        if (connection == null) {
+            connection = new RespConnection(ProxyProcess.portOf(proxy), TIMEOUT_MS);
+        }
+        return connection;
+    }
+
+    private void moveOn() {
+        CloseHelper.quietClose(connection);
+        connection = null;
+        proxy = (proxy + 1) % PROXIES;
+    }
+
+    private static void require(final RespConnection.ErrorReply refused, final String verdict) {
+        if (!refused.verdict().equals(verdict)) {
+            throw refused;
+        }
+    }
+
+    /** Returns one to three records of random bytes, which now and then need several messages to the gateway. */
+    private List<byte[]> nextBatch() {
+        final List<byte[]> batch = new ArrayList<>();
+        final int lengthMax = random.nextInt(50) == 0 ? 60_000 : 100;
+        for (int left = 1 + random.nextInt(3); left > 0; left--) {
+            final byte[] payload = new byte[Long.BYTES + random.nextInt(lengthMax)];
+            random.nextBytes(payload);
+            batch.add(payload);
+        }
+        return batch;
+    }
+}

@@ -1,0 +1,34 @@
+package io.fencegate.verification.proxies;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fencegate.verification.SharedClassData;
+import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.network.host.Network;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** {@code chaos proxies}: a pause and a kill, or every fault four times on a replicated gateway with {@code -Pfull}. */
+@ExtendWith(SharedClassData.class)
+class ProxiesIT {
+    @Test
+    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    void remoteClientsKeepTheGuaranteesWhileProxiesFail() {
+        final String obstacle = Network.obstacle();
+        assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
+
+        final ChaosRun run = TestForm.IS_FULL
+                ? ChaosRun.of("chaos", "proxies", "--seed", "1", "--faults", "20", "--replicated")
+                : ChaosRun.of("chaos", "proxies", "--seed", "1");
+
+        assertEquals(0, run.exitCode(), run::toString);
+        for (final Coverage.Case each : Coverage.Case.values()) {
+            assertTrue(run.summary().get(each.toString()) > 0, run::toString);
+        }
+    }
+}
