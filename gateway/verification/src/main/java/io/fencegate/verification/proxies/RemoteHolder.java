@@ -32,7 +32,7 @@ final class RemoteHolder implements Runnable {
     private static final int APPENDS_MAX = 40;
     private static final int APPENDS_PER_RENEWAL = 8;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(3);
-    private static final Set<String> UNANSWERED = Set.of("NOT_REACHABLE", "IN_DOUBT");
+    private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
 
     private final RemoteHistory.Client client;
     private final RemoteHistory history;
@@ -169,7 +169,6 @@ final class RemoteHolder implements Runnable {
         final long calledNs = System.nanoTime();
         final int firstProxy = proxy;
         final boolean hangsUp = !isSteady && random.nextInt(6) == 0;
-        boolean isRepeat = hangsUp;
         String outcome = Words.IN_DOUBT;
         long replied = Event.NO_OFFSET;
         try {
@@ -178,7 +177,6 @@ final class RemoteHolder implements Runnable {
                 try {
                     replied = (Long) call(TIMEOUT_MS, command);
                 } catch (final IOException unanswered) {
-                    isRepeat = true;
                     if (!isRunning) {
                         throw unanswered;
                     }
@@ -192,7 +190,8 @@ final class RemoteHolder implements Runnable {
             return true;
         } catch (final RespConnection.ErrorReply refused) {
             require(refused, Verdict.STALE_TOKEN.name());
-            outcome = isRepeat ? Words.IN_DOUBT : refused.verdict();
+            // The proxy looks for the original of a repeat, so this refusal speaks for all attempts.
+            outcome = refused.verdict();
             return false;
         } finally {
             history.onAppended(client, calledNs, lock, offset, batch, outcome, replied);

@@ -19,7 +19,7 @@ final class ProxyLoad {
     private static final int TTL_MS = 3_000;
     private static final int READ_COUNT = 50;
     private static final Set<String> REFUSED = Set.of("STORAGE_FULL", "STALE_TOKEN", "LEASE_LOST");
-    private static final Set<String> UNANSWERED = Set.of("NOT_REACHABLE", "IN_DOUBT");
+    private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
 
     private final AtomicLong acknowledged = new AtomicLong();
     private final LogModel model;
