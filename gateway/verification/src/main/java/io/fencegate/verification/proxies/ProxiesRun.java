@@ -33,6 +33,10 @@ final class ProxiesRun {
     private static final int GATEWAY_PORT = 13200;
     private static final int EXTRA_FAULTS_MAX = 20;
     private static final long FAILOVER_MS = 4_000;
+
+    /** Beyond the timeouts of Aeron and of the sessions. */
+    private static final long LONG_PAUSE_MS = 16_000;
+
     private static final List<Property> REQUIRED = List.of(
             Property.S1,
             Property.S2,
@@ -62,7 +66,8 @@ final class ProxiesRun {
         KILL,
         PAUSE_AND_KILL,
         STOP,
-        KILL_GATEWAY
+        KILL_GATEWAY,
+        LONG_PAUSE
     }
 
     /** Starts nothing yet. The gateway has one process, or as many members. */
@@ -139,7 +144,7 @@ final class ProxiesRun {
         final long failovers = coverage.count(Case.FAILOVER);
         javaClients.recorder().fault(fault + "-" + proxy.process());
         switch (fault) {
-            case PAUSE, PAUSE_AND_KILL -> proxy.process().server().process().suspend();
+            case PAUSE, LONG_PAUSE, PAUSE_AND_KILL -> proxy.process().server().process().suspend();
             case KILL, STOP -> proxy.stop(fault == Fault.STOP);
             default -> {
                 gateway.stop(List.of(gateway.nodes().get(random.nextInt(gateway.nodes().size()))), false);
@@ -149,10 +154,10 @@ final class ProxiesRun {
         if (fault != Fault.KILL_GATEWAY) {
             product.supervisor().awaitAtMost(FAILOVER_MS, () -> coverage.count(Case.FAILOVER) > failovers);
         }
-        if (fault == Fault.PAUSE) {
+        if (fault == Fault.PAUSE || fault == Fault.LONG_PAUSE) {
             // The proxy wakes up with an old append, while its holder goes on elsewhere or has been replaced.
             holders.forEach(holder -> holder.keepAppending(random.nextBoolean()));
-            product.supervisor().sleep(random.nextInt(1_000));
+            product.supervisor().sleep(fault == Fault.PAUSE ? random.nextInt(1_000) : LONG_PAUSE_MS);
             proxy.process().server().process().resume();
         } else if (fault != Fault.KILL_GATEWAY) {
             proxy.stop(false);

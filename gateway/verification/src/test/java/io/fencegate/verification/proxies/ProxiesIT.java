@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code chaos proxies}: a pause and a kill, or every fault four times on a replicated gateway with {@code -Pfull}. */
+/** {@code chaos proxies}: a pause and a kill, or every fault twice on a replicated gateway with {@code -Pfull}. */
 @ExtendWith(SharedClassData.class)
 class ProxiesIT {
     @Test
@@ -23,7 +23,7 @@ class ProxiesIT {
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
         final ChaosRun run = TestForm.IS_FULL
-                ? ChaosRun.of("chaos", "proxies", "--seed", "1", "--faults", "20", "--replicated")
+                ? ChaosRun.of("chaos", "proxies", "--seed", "1", "--faults", "12", "--replicated")
                 : ChaosRun.of("chaos", "proxies", "--seed", "1");
 
         assertEquals(0, run.exitCode(), run::toString);

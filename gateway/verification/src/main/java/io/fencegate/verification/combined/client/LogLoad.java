@@ -78,6 +78,11 @@ public final class LogLoad {
         return followed.get();
     }
 
+    void onRestored() {
+        remote.onRestored();
+        open(connection);
+    }
+
     /** Replaces the standbys and the followers by new ones. */
     void open(final FencegateConnection next) {
         close();

@@ -25,6 +25,7 @@ final class ProxyLoad {
     private final LogModel model;
     private final int port;
     private final Random random;
+    private volatile boolean mayReportRestore;
 
     ProxyLoad(final LogModel model, final int port, final Random random) {
         this.model = model;
@@ -34,6 +35,11 @@ final class ProxyLoad {
 
     long acknowledged() {
         return acknowledged.get();
+    }
+
+    /** Allows the proxy to report a restore once. */
+    void onRestored() {
+        mayReportRestore = true;
     }
 
     /** Locks, trims, appends two batches, reads and unlocks. Returns false if an injected fault explains a failure. */
@@ -124,8 +130,10 @@ final class ProxyLoad {
         }
     }
 
-    private static void requireExpected(final RespConnection.ErrorReply failed) {
-        if (!REFUSED.contains(failed.verdict()) && !UNANSWERED.contains(failed.verdict())) {
+    private void requireExpected(final RespConnection.ErrorReply failed) {
+        if (mayReportRestore && failed.verdict().equals("GATEWAY_WENT_BACK")) {
+            mayReportRestore = false;
+        } else if (!REFUSED.contains(failed.verdict()) && !UNANSWERED.contains(failed.verdict())) {
             throw Product.violation("the proxy replied: " + failed.getMessage());
         }
     }

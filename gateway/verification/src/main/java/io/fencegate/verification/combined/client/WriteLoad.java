@@ -79,7 +79,7 @@ public final class WriteLoad implements AutoCloseable {
     /** Requires the library to report a restore once, before the next write, and replaces the logs' readers. */
     public void expectRestore() {
         isRestoreUnreported = true;
-        logs.open(connection);
+        logs.onRestored();
     }
 
     /** Asks the threads to pause, and returns whether they have, with no lock held. */
