@@ -130,15 +130,16 @@ class ProxyTest {
             final String ticket = alice.call("FG.ACQUIRE", "a/1", "600000").get(0);
             assertEquals(List.of(":0"), alice.call("FG.APPEND", ticket, "0", "from the proxy"));
             assertEquals(1, run("acquire", "a/1", login).exitCode());
-            final InProcess written = InProcess.run(
-                    Map.of(), "from the CLI\n", withDirectory("write", "a/1", "--ticket", ticket, login));
+            final InProcess written =
+                    InProcess.run(Map.of(), "from the CLI\n", withDirectory("write", "a/1", "--ticket", ticket, login));
             assertEquals(0, written.exitCode(), written.err());
             assertEquals("from the CLI", alice.call("FG.GET", "a/1").get(2));
             final String audit =
                     InProcess.run("audit", system().toString(), "--json").out();
             assertTrue(audit.lines().anyMatch(row -> row.matches(".*\"a/1\".*\"principal\":\"alice\".*")), audit);
 
-            final String fromCli = run("acquire", "a/2", "--ttl=10m", login).out().strip();
+            final String fromCli =
+                    run("acquire", "a/2", "--ttl=10m", login).out().strip();
             assertEquals(List.of("nil"), alice.call("FG.ACQUIRE", "a/2", "600000"));
             assertEquals(List.of(":0"), alice.call("FG.APPEND", fromCli, "*", "x"));
             assertEquals(List.of("+OK"), alice.call("FG.RELEASE", fromCli));

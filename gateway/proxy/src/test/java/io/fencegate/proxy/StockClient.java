@@ -85,7 +85,8 @@ final class StockClient implements AutoCloseable {
                 (command, arguments) -> jedis.sendCommand(() -> command.getBytes(UTF_8), arguments), jedis::close);
     }
 
-    private static StockClient lettuce(final HostAndPort at, final TestCertificate server, final ProtocolVersion protocol)
+    private static StockClient lettuce(
+            final HostAndPort at, final TestCertificate server, final ProtocolVersion protocol)
             throws GeneralSecurityException, IOException {
         final RedisClient client = RedisClient.create(RedisURI.Builder.redis(at.getHost(), at.getPort())
                 .withSsl(true)

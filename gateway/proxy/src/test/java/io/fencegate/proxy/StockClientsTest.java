@@ -37,8 +37,8 @@ class StockClientsTest {
         servers = EmbeddedFencegate.start();
         java = servers.connect();
         certificate = new TestCertificate();
-        final Path pem =
-                TestCertificate.write(directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
+        final Path pem = TestCertificate.write(
+                directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
         proxy = Proxy.launch(
                 new ProxyConfig(ProxyFixture.LOOPBACK, pem, pem, null, true, false, 100, Duration.ZERO),
                 ClientBackend.connect(servers.clientConfig()));
@@ -65,7 +65,9 @@ class StockClientsTest {
             assertEquals(
                     List.of(List.of(0L, token, "a\r\n"), List.of(1L, token, "b"), List.of(2L, token, "c")),
                     client.call("FG.READ", name, "first"));
-            assertEquals(List.of("resource", name, "token", token), ((List<?>) client.call("FG.HOLDER", name)).subList(0, 4));
+            assertEquals(
+                    List.of("resource", name, "token", token),
+                    ((List<?>) client.call("FG.HOLDER", name)).subList(0, 4));
             assertEquals("OK", client.call("FG.TRIM", ticket, "2"));
             assertVerdict("TRIMMED", client, "FG.READ", name, "0");
             final List<?> page = (List<?>) client.call("FG.LIST", name);

@@ -276,7 +276,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     private ClientConfig clientConfig(final String aeronDirectoryName) {
-        ClientConfig config = ClientSettings.of(configuration, aeronDirectoryName).withLogin(login());
+        ClientConfig config =
+                ClientSettings.of(configuration, aeronDirectoryName).withLogin(login());
         if (clientId().isPresent()) {
             config = config.withClientId(clientId().get());
         }

@@ -53,7 +53,8 @@ public final class ProxyCommand extends ServerCommand {
                 .orElseThrow(() -> new CommandException(
                         ExitCode.USAGE, "the proxy has no address: pass --listen HOST:PORT, or set proxy.listen"));
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
-        final String address = proxy.launch(ProxyTarget.find(configuration, directory, components), directory, components);
+        final String address =
+                proxy.launch(ProxyTarget.find(configuration, directory, components), directory, components);
         pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
         return new ServerEndpoints().with(Settings.PROXY_LISTEN, address);
     }

@@ -66,8 +66,8 @@ final class RunningServers {
                 members(configuration, directory));
         for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
             final Path own = PartitionDirectories.of(directory, index);
-            stats.partitions.add(
-                    new RunningServers(own, Drivers.directory(configuration, own), List.of(), members(configuration, own)));
+            stats.partitions.add(new RunningServers(
+                    own, Drivers.directory(configuration, own), List.of(), members(configuration, own)));
         }
         return stats;
     }

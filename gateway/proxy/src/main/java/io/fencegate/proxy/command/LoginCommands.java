@@ -84,7 +84,8 @@ final class LoginCommands {
         if (failure.verdict().equals("WRONG_CREDENTIALS")) {
             return new Failure(failure.verdict(), "the login failed; check the principal and the secret");
         }
-        final boolean mayBeSecret = principal.length() >= HIDDEN_LENGTH_MIN && failure.message().contains(principal);
+        final boolean mayBeSecret =
+                principal.length() >= HIDDEN_LENGTH_MIN && failure.message().contains(principal);
         return mayBeSecret ? new Failure(failure.verdict(), failure.message().replace(principal, "***")) : failure;
     }
 

@@ -271,7 +271,8 @@ final class Connection {
             timeOut(LOGIN_TIMEOUT, "it did not log in");
         } else if (reader.hasUnparsedInput()) {
             if (pipeline.isBlocked() && quietNs >= ConnectionLimits.BLOCKED_PIPELINE_TIMEOUT_NS) {
-                owner.report(ProxyCounter.CONNECTIONS_OVER_LIMIT, peer, "its pipeline is full behind a blocked command");
+                owner.report(
+                        ProxyCounter.CONNECTIONS_OVER_LIMIT, peer, "its pipeline is full behind a blocked command");
                 abort(PIPELINE_FULL);
             }
         } else if (reader.isInRequest()) {

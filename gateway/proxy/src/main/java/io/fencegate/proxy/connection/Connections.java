@@ -176,7 +176,10 @@ public final class Connections {
             // The message is left out, because it may quote a request.
             final StackTraceElement[] stack = cause.getStackTrace();
             final String place = stack.length == 0 ? "" : " at " + stack[0];
-            report(ProxyCounter.CONNECTIONS_FAILED, connection.peer(), cause.getClass().getName() + place);
+            report(
+                    ProxyCounter.CONNECTIONS_FAILED,
+                    connection.peer(),
+                    cause.getClass().getName() + place);
         }
         connection.close();
     }

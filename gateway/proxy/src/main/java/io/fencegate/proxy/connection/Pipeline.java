@@ -17,7 +17,8 @@ final class Pipeline {
     /** Returns the next call if it may start now, and from then on counts it as running. Otherwise returns null. */
     Call startNext() {
         final Call next = waiting.peek();
-        if (next == null || !(running.isEmpty() || (next.isAppend() && running.peek().isAppend()))) {
+        if (next == null
+                || !(running.isEmpty() || (next.isAppend() && running.peek().isAppend()))) {
             return null;
         }
         running.add(waiting.remove());

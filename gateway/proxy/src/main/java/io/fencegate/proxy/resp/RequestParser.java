@@ -162,7 +162,9 @@ public final class RequestParser {
             return null;
         }
         requestLength += number + "\r\n".length();
-        return requestLength > lengthMax ? refuse("TOO_LARGE", "a request is limited to " + lengthMax + " bytes") : null;
+        return requestLength > lengthMax
+                ? refuse("TOO_LARGE", "a request is limited to " + lengthMax + " bytes")
+                : null;
     }
 
     private Request onBulk(final ByteBuf input) {

@@ -66,7 +66,8 @@ final class Pem {
 
     private static byte[] pkcs8(final PemObject block) throws IOException {
         if (block.getType().equals("RSA PRIVATE KEY")) {
-            final AlgorithmIdentifier rsa = new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
+            final AlgorithmIdentifier rsa =
+                    new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
             return new PrivateKeyInfo(rsa, RSAPrivateKey.getInstance(block.getContent())).getEncoded();
         }
         if (block.getType().equals("EC PRIVATE KEY")) {

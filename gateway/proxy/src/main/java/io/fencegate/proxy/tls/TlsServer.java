@@ -58,7 +58,8 @@ public final class TlsServer implements AutoCloseable {
     private void load(final TlsMaterial material) {
         context = material.newContext();
         loaded = material;
-        counters.set(ProxyCounter.TLS_CERTIFICATE_EXPIRY_SECONDS, material.expiry().getEpochSecond());
+        counters.set(
+                ProxyCounter.TLS_CERTIFICATE_EXPIRY_SECONDS, material.expiry().getEpochSecond());
     }
 
     private void reload() {

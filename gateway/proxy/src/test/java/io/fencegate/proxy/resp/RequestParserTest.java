@@ -52,7 +52,11 @@ class RequestParserTest {
             for (int second = first; second <= input.length(); second++) {
                 assertEquals(
                         expected,
-                        parse(LIMIT, input.substring(0, first), input.substring(first, second), input.substring(second)));
+                        parse(
+                                LIMIT,
+                                input.substring(0, first),
+                                input.substring(first, second),
+                                input.substring(second)));
             }
         }
     }
