@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.connection.FencegateConnection;
-import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.login.Login;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.proxy.engine.ClientBackend;
-import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.proxy.engine.SecuredServers;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,17 +29,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Jedis and Lettuce use real servers through a proxy with TLS and required logins. */
 class StockClientsTest {
-    private static final String LONG_MS = "600000";
+    private static final Duration LONG_TTL = Duration.ofMinutes(10);
+    private static final String LONG_MS = Long.toString(LONG_TTL.toMillis());
 
-    private static EmbeddedFencegate servers;
-    private static FencegateConnection java;
+    private static SecuredServers servers;
     private static TestCertificate certificate;
     private static Proxy proxy;
 
     @BeforeAll
     static void start(@TempDir final Path directory) throws Exception {
-        servers = EmbeddedFencegate.start();
-        java = servers.connect();
+        final CredentialBook credentials = CredentialBook.NONE.with(
+                new Principal(StockClient.PRINCIPAL),
+                LoginVerifier.of(
+                        StockClient.SECRET.getBytes(UTF_8),
+                        new byte[LoginVerifier.SALT_LENGTH],
+                        LoginVerifier.ITERATIONS_MIN));
+        servers = new SecuredServers(directory, 1, () -> credentials, () -> credentials);
         certificate = new TestCertificate();
         final Path pem = TestCertificate.write(
                 directory.resolve("proxy.pem"), certificate.certificatePem() + certificate.keyPem());
@@ -98,20 +107,21 @@ class StockClientsTest {
 
     @Test
     void remoteAndJavaHoldersExcludeEachOther() throws Exception {
-        try (StockClient remote = connect(StockClient.Kind.JEDIS_RESP3)) {
-            try (HeldLock held = java.mutex("shared").acquire()) {
-                held.write("java".getBytes(UTF_8));
-                assertNull(remote.call("FG.ACQUIRE", "shared", LONG_MS));
-            }
+        try (StockClient remote = connect(StockClient.Kind.JEDIS_RESP3);
+                FencegateClient java = connectJava()) {
+            final Grant grant = java.acquire("shared", LONG_TTL, Duration.ZERO).grant();
+            java.open(grant).write("java".getBytes(UTF_8));
+            assertNull(remote.call("FG.ACQUIRE", "shared", LONG_MS));
+            java.release(grant);
             final List<?> lease = (List<?>) remote.call("FG.ACQUIRE", "shared", LONG_MS, "WAIT", LONG_MS);
             assertEquals(1L, lease.get(2));
-            assertTrue(java.mutex("shared").tryAcquire(Duration.ZERO).isEmpty());
+            assertThrows(DeniedException.class, () -> java.acquire("shared", LONG_TTL, Duration.ZERO));
         }
     }
 
     @Test
     void aWaiterThatDisconnectsLeavesTheQueue() throws Exception {
-        try (FencegateClient observer = FencegateClient.connect(servers.clientConfig());
+        try (FencegateClient observer = connectJava();
                 StockClient holder = connect(StockClient.Kind.LETTUCE_RESP3)) {
             final String ticket = ticketOf(holder.call("FG.ACQUIRE", "queue", LONG_MS));
             try (RawClient waiter = new RawClient(certificate
@@ -130,6 +140,11 @@ class StockClientsTest {
 
     private static StockClient connect(final StockClient.Kind kind) throws Exception {
         return StockClient.connect(kind, proxy.address(), certificate);
+    }
+
+    private static FencegateClient connectJava() {
+        return FencegateClient.connect(
+                servers.clientConfig().withLogin(Login.of(StockClient.PRINCIPAL, StockClient.SECRET)));
     }
 
     private static String ticketOf(final Object lease) {

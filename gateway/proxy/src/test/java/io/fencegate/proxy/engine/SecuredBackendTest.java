@@ -45,7 +45,7 @@ class SecuredBackendTest {
         }
         credentials = credentials.limited(BOB, new NamePrefix("bob/"));
         servers = new SecuredServers(
-                directory, () -> credentials, () -> credentials.without(new Principal("sequencer-only")));
+                directory, 2, () -> credentials, () -> credentials.without(new Principal("sequencer-only")));
     }
 
     private static void setSecret(final String principal, final String secret) {

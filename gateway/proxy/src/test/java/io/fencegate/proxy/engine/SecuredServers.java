@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** A sequencer and a gateway with credentials and a small fence table, which the test kit does not offer. */
-final class SecuredServers implements AutoCloseable {
+public final class SecuredServers implements AutoCloseable {
     static final int FENCES_MAX = 16;
 
     private static final String HOST = "127.0.0.1";
@@ -54,10 +54,13 @@ final class SecuredServers implements AutoCloseable {
     private final SequencerCluster sequencer;
     private final MediaDriver driver;
     private final Gateway gateway;
+    private final int partitions;
 
-    /** The gateway is partition 0 of 2, and the other one never runs. */
-    SecuredServers(final Path directory, final Credentials atSequencer, final Credentials atGateway)
+    /** The gateway is partition 0. If there are two, the other one never runs. */
+    public SecuredServers(
+            final Path directory, final int partitions, final Credentials atSequencer, final Credentials atGateway)
             throws IOException {
+        this.partitions = partitions;
         final SealKey.Source keys =
                 SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
         final Path aeron = directory.resolve("aeron");
@@ -85,7 +88,7 @@ final class SecuredServers implements AutoCloseable {
                 Threading.SHARED.withWakeUps(),
                 keys,
                 atGateway,
-                new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, 2)));
+                new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, partitions)));
         gateway = Gateway.launch(config, Floor.NONE, (agent, cause) -> failures.add(agent + ": " + cause));
         Await.until(() -> sequencer.nodes().get(0).readiness() == Readiness.READY);
     }
@@ -103,10 +106,11 @@ final class SecuredServers implements AutoCloseable {
                 .orElseThrow();
     }
 
-    ClientConfig clientConfig() {
+    public ClientConfig clientConfig() {
+        final String udp = "aeron:udp?endpoint=" + address(2) + "|control=" + address(3);
         return ClientConfig.of(driver.aeronDirectoryName())
                 .withSequencer(MemberEndpoints.ingressEndpoints(members))
-                .withGateway("aeron:ipc;aeron:udp?endpoint=" + address(2) + "|control=" + address(3));
+                .withGateway(partitions == 1 ? "aeron:ipc" : "aeron:ipc;" + udp);
     }
 
     @Override
