@@ -121,7 +121,7 @@ class ProxyTest {
     /** Returns a ticket whose resource has two records. */
     private String useAsAlice(final int port, final String secret, final String login) throws IOException {
         try (Connection alice = new Connection(port)) {
-            assertTrue(alice.call("FG.GET", "a/1").get(0).startsWith("-LOGIN_REQUIRED "));
+            assertTrue(alice.call("FG.GET", "a/1").get(0).startsWith("-NOAUTH "));
             assertTrue(alice.call("AUTH", secret, "alice").get(0).startsWith("-WRONG_CREDENTIALS "));
             assertEquals(List.of("+OK"), alice.call("AUTH", "alice", secret));
             assertTrue(alice.call("FG.ACQUIRE", "b/1", "600000").get(0).startsWith("-NOT_ALLOWED "));
