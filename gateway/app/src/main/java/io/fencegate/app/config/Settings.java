@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Every setting of Fencegate. Each is documented by its help text. */
 public final class Settings {
@@ -497,6 +498,10 @@ public final class Settings {
 
     /** Returns Fencegate's own settings, in the order of {@code --print-config}. */
     public static List<Setting<?>> own() {
+        return Stream.concat(ofServers().stream(), ofClientsAndProxy().stream()).toList();
+    }
+
+    private static List<Setting<?>> ofServers() {
         return List.of(
                 THREADS_MODE,
                 THREADS_IDLE,
@@ -539,7 +544,11 @@ public final class Settings {
                 SEQUENCER_CORES,
                 SEQUENCER_IDLE,
                 SEQUENCER_DURABILITY,
-                LOG_FORMAT,
+                LOG_FORMAT);
+    }
+
+    private static List<Setting<?>> ofClientsAndProxy() {
+        return List.of(
                 CLIENT_AERON_DIRECTORY,
                 CLIENT_SEQUENCER_ENDPOINTS,
                 CLIENT_SEQUENCER_EGRESS,
