@@ -110,7 +110,8 @@ public final class ProxyRig implements Rig {
 
     private static String lockAndAppend(final RespConnection connection, final String name) throws IOException {
         final Replies.Lock lock = Replies.lock(connection.call("FG.ACQUIRE", name, TTL_MS));
-        if (lock == null || !connection.call("FG.APPEND", lock.ticket(), 0, name).equals(0L)) {
+        if (lock == null
+                || !connection.call("FG.APPEND", lock.ticket(), 0, name).equals(0L)) {
             throw new WrongAnswerException("a new lock is taken, or has records: resource=" + name);
         }
         return lock.ticket();
@@ -119,10 +120,12 @@ public final class ProxyRig implements Rig {
     /** A class histogram begins with a full collection, and has the same form with every collector. */
     private static long liveBytes(final ProcessHandle process) throws IOException {
         final Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        final Process histogram = new ProcessBuilder(jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram")
+        final Process histogram = new ProcessBuilder(
+                        jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram")
                 .redirectErrorStream(true)
                 .start();
-        return find("Total +\\d+ +(\\d+)", new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        return find(
+                "Total +\\d+ +(\\d+)", new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
     private static long residentBytes(final ProcessHandle process) throws IOException {

@@ -66,7 +66,11 @@ public final class RespConnection implements AutoCloseable {
         for (final Object word : words) {
             for (final Object part : word instanceof List<?> list ? list : List.of(word)) {
                 final String text = part instanceof byte[] bytes ? new String(bytes, ISO_8859_1) : part.toString();
-                body.append('$').append(text.length()).append("\r\n").append(text).append("\r\n");
+                body.append('$')
+                        .append(text.length())
+                        .append("\r\n")
+                        .append(text)
+                        .append("\r\n");
                 count++;
             }
         }

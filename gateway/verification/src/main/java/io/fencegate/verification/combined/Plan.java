@@ -24,8 +24,14 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
     private static final List<Step> SHORT_REPLICATED =
             List.of(Step.RETAIN, Step.KILL, Step.RESTART_ON_FULL_DISK, Step.BACKUP_STOPPED, Step.RESTORE);
 
-    private static final List<Step> SHORT_SINGLE =
-            List.of(Step.CHECKPOINT, Step.STOP, Step.KILL, Step.FILL_DISK, Step.BACKUP_ACROSS_RETENTION, Step.RESTORE, Step.RESTART_PROXY);
+    private static final List<Step> SHORT_SINGLE = List.of(
+            Step.CHECKPOINT,
+            Step.STOP,
+            Step.KILL,
+            Step.FILL_DISK,
+            Step.BACKUP_ACROSS_RETENTION,
+            Step.RESTORE,
+            Step.RESTART_PROXY);
 
     /** A step, and the partition that it happens to. */
     record Entry(int partition, Step step) {

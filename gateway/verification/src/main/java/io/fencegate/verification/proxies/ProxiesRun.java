@@ -137,17 +137,22 @@ final class ProxiesRun {
         holders.forEach(holder -> holder.keepAppending(true));
         final int[] target = new int[1];
         product.await("a remote holder to append", () -> {
-            target[0] = holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
+            target[0] =
+                    holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
             return target[0] >= 0;
         });
         final ProxyProcess proxy = proxies.get(target[0]);
         final long failovers = coverage.count(Case.FAILOVER);
         javaClients.recorder().fault(fault + "-" + proxy.process());
         switch (fault) {
-            case PAUSE, LONG_PAUSE, PAUSE_AND_KILL -> proxy.process().server().process().suspend();
+            case PAUSE, LONG_PAUSE, PAUSE_AND_KILL ->
+                proxy.process().server().process().suspend();
             case KILL, STOP -> proxy.stop(fault == Fault.STOP);
             default -> {
-                gateway.stop(List.of(gateway.nodes().get(random.nextInt(gateway.nodes().size()))), false);
+                gateway.stop(
+                        List.of(gateway.nodes()
+                                .get(random.nextInt(gateway.nodes().size()))),
+                        false);
                 gateway.start();
             }
         }

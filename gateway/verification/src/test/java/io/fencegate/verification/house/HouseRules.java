@@ -37,7 +37,9 @@ final class HouseRules {
             Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
             Map.entry("zookeeper", Set.of("core.grant", "client")),
             Map.entry("etcd", Set.of("core.grant", "client")),
-            Map.entry("proxy", Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "client")),
+            Map.entry(
+                    "proxy",
+                    Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "client")),
             Map.entry("testkit", Set.of("core", "codecs", "journal", "cluster", "sequencer", "storage", "client")),
             Map.entry(
                     "app",

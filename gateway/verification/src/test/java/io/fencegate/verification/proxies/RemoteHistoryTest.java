@@ -116,7 +116,11 @@ class RemoteHistoryTest {
     }
 
     private void append(
-            final Replies.Lock lock, final long offset, final String outcome, final long replied, final String... texts) {
+            final Replies.Lock lock,
+            final long offset,
+            final String outcome,
+            final long replied,
+            final String... texts) {
         final List<byte[]> batch =
                 Stream.of(texts).map(text -> text.getBytes(US_ASCII)).toList();
         history.onAppended(CLIENT, System.nanoTime(), lock, offset, batch, outcome, replied);
