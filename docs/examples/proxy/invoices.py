@@ -2,6 +2,7 @@
 
 import os
 import signal
+import ssl
 import sys
 import threading
 import time
@@ -36,6 +37,7 @@ def repeat(request, may_repeat):
             return request()
         except redis.RedisError as error:
             is_broken = type(error) in (redis.ConnectionError, redis.TimeoutError)
+            is_broken = is_broken and not isinstance(error.__context__, ssl.SSLCertVerificationError)
             if not (is_broken or str(error).startswith(TRANSIENT)) or not may_repeat():
                 raise
             print(f"repeating after: {error}", file=sys.stderr)
