@@ -108,8 +108,11 @@ final class ClientIds {
         }
     }
 
-    /** Notes that the sequencer has reported a lease as released or lost. It may come from anywhere. */
-    void onEnded(final Grant grant) {
+    /**
+     * Notes that the sequencer has reported a lease as released. It may come from anywhere. A lost lease does not
+     * count: another process may have healed it, and then holds the name under the same ID.
+     */
+    void onReleased(final Grant grant) {
         final LastLease last = leases.get(grant.resource());
         if (last != null && last.token() == grant.token() && last.holder().value == grant.clientId()) {
             forget(last.holder(), grant.resource());

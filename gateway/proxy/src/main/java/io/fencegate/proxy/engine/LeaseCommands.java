@@ -54,8 +54,10 @@ final class LeaseCommands {
 
     private static void check(
             final Session session, final Grant grant, final LeaseAnswer response, final LeaseVerdict expected) {
+        if (response.verdict() == LeaseVerdict.RELEASED) {
+            session.ids.onReleased(grant);
+        }
         if (response.verdict() == LeaseVerdict.RELEASED || response.verdict() == LeaseVerdict.LEASE_LOST) {
-            session.ids.onEnded(grant);
             session.writers.onLeaseEnded(grant);
         }
         Refusals.check(grant, response, expected);

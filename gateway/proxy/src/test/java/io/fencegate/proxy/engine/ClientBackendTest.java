@@ -11,6 +11,8 @@ import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.error.FencedException;
+import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
@@ -137,6 +139,21 @@ class ClientBackendTest {
             final Lease lease = java.acquire(name, Duration.ofMinutes(1), Duration.ZERO);
             assertNull(here.acquire(name, TTL_MS, 0).value());
             assertEquals(0, here.append(lease.ticket(), ANY, "a").value());
+        }
+    }
+
+    @Test
+    void sharesNoLeaseThatWasHealedElsewhere() {
+        final Grant refused = Ticket.parse(here.lock(name));
+        try (FencegateClient java = FencegateClient.connect(servers.clientConfig())) {
+            // As `fencegate write` does with a refused ticket. The new lease has the same client ID.
+            final FencedException fenced = new StaleTokenException(name, refused.token(), refused.token(), 0, 0);
+            final Grant healed = java.healer().heal(refused, fenced).grant();
+            assertEquals("LEASE_LOST", here.renew(Ticket.format(refused)).verdict());
+            assertNull(here.acquire(name, TTL_MS, 0).value());
+            assertEquals("LEASE_LOST", here.release(Ticket.format(refused)).verdict());
+            assertNull(here.acquire(name, TTL_MS, 0).value());
+            assertEquals(healed.token(), here.holder(name).value().token());
         }
     }
 

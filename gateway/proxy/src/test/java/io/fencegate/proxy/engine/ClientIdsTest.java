@@ -40,7 +40,7 @@ class ClientIdsTest {
         final Set<Long> used = new HashSet<>();
         for (int i = 0; i < 10_000; i++) {
             final Grant released = grant("released-" + i);
-            ids.onEnded(released);
+            ids.onReleased(released);
             used.add(released.clientId());
             used.add(grant("expiring").clientId());
         }
@@ -54,8 +54,8 @@ class ClientIdsTest {
     @Test
     void keepsAnIdWhenTheLossOfAnotherLeaseIsReported() {
         final Grant held = grant("a");
-        ids.onEnded(new Grant("a", held.token() + 1, held.clientId(), 1000, 0));
-        ids.onEnded(new Grant("a", held.token(), held.clientId() + 1, 1000, 0));
+        ids.onReleased(new Grant("a", held.token() + 1, held.clientId(), 1000, 0));
+        ids.onReleased(new Grant("a", held.token(), held.clientId() + 1, 1000, 0));
         assertNotEquals(held.clientId(), ids.take("a").value);
     }
 
