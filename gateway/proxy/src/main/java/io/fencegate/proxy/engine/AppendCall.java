@@ -20,8 +20,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * always be sent again, and its refusal is checked against the log, since it may repeat an append that has succeeded.
  */
 final class AppendCall extends WriterCall<Long> {
-    /** Stands for the objects of a call, so that empty payloads count too. */
+    /** Stands for the objects of a call. */
     private static final int OVERHEAD_LENGTH = 128;
+
+    /** Stands for the array of each payload, so that empty ones count too. */
+    private static final int PAYLOAD_OVERHEAD_LENGTH = 32;
 
     private final long offset;
     private final List<byte[]> payloads;
@@ -50,7 +53,7 @@ final class AppendCall extends WriterCall<Long> {
     static long footprintOf(final List<byte[]> payloads) {
         long length = OVERHEAD_LENGTH;
         for (int i = 0; i < payloads.size(); i++) {
-            length += payloads.get(i).length;
+            length += PAYLOAD_OVERHEAD_LENGTH + payloads.get(i).length;
         }
         return length;
     }

@@ -389,6 +389,17 @@ class ClientBackendTest {
     }
 
     @Test
+    void countsEmptyPayloadsAgainstItsMemory() {
+        final TestConnection connection =
+                backends.connect(backends.start(servers.clientConfig(), new BackendLimits(3, 50_000, 50_000, 1, 1, 1)));
+        final String ticket = connection.lock(name);
+        final String[] payloads = Stream.generate(() -> "").limit(1000).toArray(String[]::new);
+        final Reply<Long> fits = connection.append(ticket, ANY, payloads);
+        assertEquals("OVERLOADED", connection.append(ticket, ANY, payloads).verdict());
+        assertEquals(0, fits.value());
+    }
+
+    @Test
     void readsWholeBatchesInBoundedPages() {
         final String ticket = here.lock(name);
         here.append(ticket, ANY, "a", "b", "c").value();
