@@ -415,6 +415,17 @@ class ClientBackendTest {
     }
 
     @Test
+    void refusesTheHighestOffsetLikeAnyOtherBeyondTheEnd() {
+        final String stale = here.lock(name);
+        here.append(stale, 0, "a").value();
+        assertEquals("OFFSET_MISMATCH", here.read(name, Long.MAX_VALUE, 1, 0).verdict());
+        assertEquals("OFFSET_MISMATCH", here.read(name, Long.MAX_VALUE, 1, 50).verdict());
+        here.release(stale).value();
+        here.lock(name);
+        assertEquals("STALE_TOKEN", here.append(stale, Long.MAX_VALUE, "b").verdict());
+    }
+
+    @Test
     void skipsSnapshots() {
         try (FencegateClient java = FencegateClient.connect(servers.clientConfig());
                 FencedWriter writer = java.open(

@@ -372,7 +372,7 @@ public final class FetchCursor {
 
     /** Returns whether no more records will be queued: the read is complete, or has failed. */
     public boolean isEnded() {
-        return failure != null || committed.offset >= offsetEnd && loading == Loading.NO;
+        return failure != null || offsetEnd != NO_END && committed.offset >= offsetEnd && loading == Loading.NO;
     }
 
     /** Returns whether the gateway has accepted the position since the last lost connection. */
