@@ -45,6 +45,7 @@ class ProxyTest {
             proxy --listen=127.0.0.1:0 --set=proxy.tls.key=key | must be set together
             proxy --listen=127.0.0.1:0 --set=proxy.tls.client.ca=ca | client certificates need TLS
             proxy --listen=127.0.0.1:0 --set=client.gateway.channel=aeron:ipc | needs a sequencer and a gateway
+            proxy --listen=127.0.0.1:0 --set=proxy.tls.certificate=c --set=proxy.tls.key=k | does not exist
             up --set=proxy.listen=0.0.0.0:0 | needs TLS and logins
             up --set=proxy.listen=127.0.0.1:0 --set=tokens.issuer=etcd | the proxy needs a sequencer
             up --set=proxy.listen=127.0.0.1:0 --set=proxy.login.required=true | set sequencer.credentials.file

@@ -6,7 +6,6 @@ import io.fencegate.proxy.connection.ConnectionLimits;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
-import io.fencegate.proxy.tls.TlsFiles;
 import io.fencegate.proxy.tls.TlsServer;
 import io.netty.util.ResourceLeakDetector;
 import java.net.InetSocketAddress;
@@ -39,8 +38,7 @@ public final class Proxy implements AutoCloseable {
         EventLoop startedLoop = null;
         try {
             if (config.hasTls()) {
-                final TlsFiles files = new TlsFiles(config.tlsCertificate(), config.tlsKey(), config.tlsClientCa());
-                startedTls = new TlsServer(files, counters);
+                startedTls = new TlsServer(config.tlsFiles(), counters);
             }
             final ConnectionLimits limits = new ConnectionLimits(
                     config.connections(), config.idleTimeout().toNanos(), memoryMax);

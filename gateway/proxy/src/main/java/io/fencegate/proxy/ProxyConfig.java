@@ -1,5 +1,7 @@
 package io.fencegate.proxy;
 
+import io.fencegate.proxy.tls.TlsFiles;
+import io.fencegate.proxy.tls.TlsServer;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +62,17 @@ public record ProxyConfig(
 
     public boolean hasTls() {
         return tlsCertificate != null;
+    }
+
+    /** Throws {@link IllegalArgumentException} if the TLS files are unusable now. */
+    public void checkTlsFiles() {
+        if (hasTls()) {
+            TlsServer.check(tlsFiles());
+        }
+    }
+
+    TlsFiles tlsFiles() {
+        return new TlsFiles(tlsCertificate, tlsKey, tlsClientCa);
     }
 
     private static void requireProtection(

@@ -60,6 +60,11 @@ public final class ProxyServer {
         this.configuration = configuration;
         config = ProxySettings.read(configuration, ProxySettings.port(configuration));
         login = ClientSettings.login(configuration);
+        try {
+            config.checkTlsFiles();
+        } catch (final IllegalArgumentException unusable) {
+            throw new ConfigurationException(unusable.getMessage());
+        }
     }
 
     /**

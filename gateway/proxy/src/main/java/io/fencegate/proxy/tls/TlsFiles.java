@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * @param clientCa the issuers of the certificates that clients must have, or null if they need none
  */
 public record TlsFiles(Path certificate, Path key, Path clientCa) {
-    /** Returns false if one is a pipe, which can be read only once. */
-    boolean areReloadable() {
-        return Stream.of(certificate, key, clientCa).filter(Objects::nonNull).allMatch(Files::isRegularFile);
+    /** Returns whether one is a pipe, which can be read only once. */
+    boolean hasPipe() {
+        return Stream.of(certificate, key, clientCa)
+                .filter(Objects::nonNull)
+                .anyMatch(file -> Files.exists(file) && !Files.isRegularFile(file));
     }
 }

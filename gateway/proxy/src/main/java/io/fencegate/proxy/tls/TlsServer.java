@@ -35,8 +35,15 @@ public final class TlsServer implements AutoCloseable {
         this.files = files;
         this.counters = counters;
         load(new TlsMaterial(files));
-        if (files.areReloadable()) {
+        if (!files.hasPipe()) {
             reloads.scheduleWithFixedDelay(this::reload, 1, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Throws as the constructor would. Pipes are left to the constructor, because they can be read only once. */
+    public static void check(final TlsFiles files) {
+        if (!files.hasPipe()) {
+            new TlsMaterial(files).newContext();
         }
     }
 
