@@ -175,7 +175,7 @@ final class ClientCaller implements Caller {
         try {
             return cached == null ? Ticket.parse(ticket) : cached.confirmed();
         } catch (final TicketException invalid) {
-            result.onFailure(new Failure(Failures.BAD_TICKET, "Invalid ticket: " + invalid.getMessage() + "."));
+            result.onFailure(new Failure(Failures.BAD_TICKET, "Invalid ticket (" + invalid.getMessage() + ")."));
             return null;
         }
     }

@@ -58,7 +58,7 @@ final class Failures {
     private static String messageOf(final FencegateException cause) {
         if (cause instanceof HistoryTrimmedException) {
             return "The offset is below the resource's first offset: " + cause.details()
-                    + ". Read the rest from the offset first.";
+                    + ". FG.READ with the word first as its offset returns what is left.";
         }
         if (cause instanceof StaleTokenException stale && stale.fenceClientId() == 0) {
             return "The token is below the gateway's token floor, or its fence was reclaimed: " + cause.details()
@@ -67,6 +67,11 @@ final class Failures {
         if (cause instanceof NotOwnerException || cause instanceof ForeignWritesException) {
             return "Another client is writing with this token: " + cause.details()
                     + ". Use a ticket at one proxy at a time.";
+        }
+        if (cause instanceof LeaseRefusedException refused && refused.verdict() == LeaseVerdict.NOT_ALLOWED) {
+            return "Permission denied: " + cause.details()
+                    + ". Check the principal's rights on the name; FG.HOLDER needs"
+                    + " watch. Only the principal that acquired a lease can renew or release it.";
         }
         if (verdictOf(cause).equals(Verdict.LOGIN_REQUIRED.name())) {
             return "The servers require a login. Send AUTH with a principal's name and secret.";
