@@ -20,7 +20,9 @@ import java.util.stream.IntStream;
  * which the first release cannot.
  */
 final class ReleasedLoad {
-    private static final Duration TTL = Duration.ofMinutes(1);
+    /** Longer than the calls of a step may take together, because nothing renews a lease meanwhile. */
+    private static final Duration TTL = Duration.ofMinutes(15);
+
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final FencegateClient client;
