@@ -317,6 +317,13 @@ public final class Settings {
             "Growth of the Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A node keeps about three times this much log.");
 
+    public static final Setting<Long> SEQUENCER_LOG_BUDGET = new Setting<>(
+            "sequencer.log.budget",
+            "1g",
+            Readers.size(MIB, 1L << 50),
+            "Raft log that a sequencer node keeps for one that is down or lagging; at least 1m. A node that falls"
+                    + " further behind copies a snapshot instead. The log since the second-newest snapshot is always kept.");
+
     public static final Setting<List<Integer>> SEQUENCER_CORES = new Setting<>(
             "sequencer.cores",
             "",
@@ -340,6 +347,20 @@ public final class Settings {
             "Failure that a grant survives when all nodes run in one process. process:"
                     + " a crash (kill -9), but not power loss. disk: power loss too."
                     + " A node started with --node always syncs to disk.");
+
+    public static final Setting<Optional<String>> BIND_ADDRESS = new Setting<>(
+            "bind.address",
+            "",
+            Readers.optional(Readers.text()),
+            "Local address, such as 0.0.0.0, on which a sequencer node or a gateway binds its ports, if others reach"
+                    + " it on another one. Empty: its address in sequencer.members, gateway.members or gateway.udp.*.");
+
+    public static final Setting<Optional<String>> METRICS_LISTEN = new Setting<>(
+            "metrics.listen",
+            "",
+            Readers.optional(Readers.listenEndpoint()),
+            "TCP host:port on which a server serves its own health and metrics over HTTP; port 0 picks a free port."
+                    + " There is no login. Empty: no HTTP.");
 
     public static final Setting<LogFormat> LOG_FORMAT = new Setting<>(
             "log.format",
@@ -541,9 +562,12 @@ public final class Settings {
                 SEQUENCER_CREDENTIALS_FILE,
                 SEQUENCER_OPERATOR,
                 SEQUENCER_SNAPSHOT_LENGTH,
+                SEQUENCER_LOG_BUDGET,
                 SEQUENCER_CORES,
                 SEQUENCER_IDLE,
                 SEQUENCER_DURABILITY,
+                BIND_ADDRESS,
+                METRICS_LISTEN,
                 LOG_FORMAT);
     }
 
