@@ -1,5 +1,6 @@
 package io.fencegate.app.server;
 
+import io.fencegate.app.cli.NodeChoice;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -36,8 +37,12 @@ import picocli.CommandLine.Option;
                     + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost."
         })
 public final class SequencerCommand extends ServerCommand {
-    @Option(names = "--node", paramLabel = "I", description = "Run only node I, counting from 0 in sequencer.members.")
-    private Integer node;
+    @Option(
+            names = "--node",
+            paramLabel = "I",
+            converter = NodeChoice.Converter.class,
+            description = "Run only node I, counting from 0 in sequencer.members." + NodeChoice.HELP)
+    private NodeChoice node;
 
     @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
     private String nodes;
@@ -62,7 +67,13 @@ public final class SequencerCommand extends ServerCommand {
         final Admission admission = Admissions.ofSequencer(configuration, terminal());
         final String endpoints = node == null
                 ? Sequencers.launch(configuration, own, keys, admission, components)
-                : Sequencers.launchNode(configuration, node, own, keys, admission, components);
+                : Sequencers.launchNode(
+                        configuration,
+                        node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal()),
+                        own,
+                        keys,
+                        admission,
+                        components);
         Admissions.report(admission, terminal());
         pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
         return new ServerEndpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
