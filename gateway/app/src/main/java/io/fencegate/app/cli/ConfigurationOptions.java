@@ -4,6 +4,7 @@ import io.fencegate.app.config.AeronSettings;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.ConfigurationValidator;
+import io.fencegate.app.config.EnvironmentSettings;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
@@ -15,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
 
 /**
  * The options that select a command's settings and data directory.
  *
  * <p>From lowest to highest precedence: defaults, the profile, the endpoints file of a running {@code up}, the file of
- * {@code --config}, system properties, {@code --set} and the command's own flags.
+ * {@code --config}, environment variables, system properties, {@code --set} and the command's own flags.
  */
 public final class ConfigurationOptions {
     @Option(
@@ -83,6 +85,7 @@ public final class ConfigurationOptions {
             }
             sources.add(Source.file(file));
         }
+        sources.addAll(new EnvironmentSettings(terminal.environment()).sources());
         sources.add(Source.systemProperties(System.getProperties()));
         sources.add(Source.texts("--set", settings));
         sources.add(new Source("flag", flags));
@@ -116,6 +119,13 @@ public final class ConfigurationOptions {
             return ExitCode.DONE.code();
         }
         return command.applyAsInt(configuration);
+    }
+
+    /** Prints a warning for each environment variable that is probably a misspelt setting. */
+    public static void warnAboutVariables(final Configuration configuration, final Terminal terminal) {
+        new EnvironmentSettings(terminal.environment())
+                .warnings(configuration.settings())
+                .forEach(warning -> ServerLog.write(terminal.err(), Level.WARN, warning));
     }
 
     private static Configuration validate(final List<Source> sources) {
@@ -161,6 +171,7 @@ public final class ConfigurationOptions {
         }
         terminal.printNotice("not shown: " + (configuration.settings().size() - shown.size())
                 + " aeron.* settings that are not set");
+        warnAboutVariables(configuration, terminal);
     }
 
     /** Returns the profile named by {@code --profile}, the launcher or the environment, in that order. */

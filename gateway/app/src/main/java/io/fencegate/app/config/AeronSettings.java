@@ -7,12 +7,19 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Aeron's own settings. The names come from Aeron's classes, so a name that Aeron does not know is rejected. They reach
@@ -34,6 +41,15 @@ public final class AeronSettings {
             AeronCluster.Configuration.class);
 
     private AeronSettings() {}
+
+    /**
+     * Returns the setting that an environment variable names. Unlike {@link #all()}, it initialises none of Aeron's
+     * classes, which would fix their properties before the variable is applied. It reads the constants in their class
+     * files instead.
+     */
+    static Optional<String> nameOf(final String variable) {
+        return Optional.ofNullable(ClassFileNames.BY_VARIABLE.get(variable));
+    }
 
     /** Returns every setting that Aeron declares, sorted by name. An empty value selects Aeron's default. */
     static List<Setting<?>> all() {
@@ -77,6 +93,31 @@ public final class AeronSettings {
             return (String) field.get(null);
         } catch (final IllegalAccessException hidden) {
             return null;
+        }
+    }
+
+    /** The names in the class files, read at first use. */
+    private static final class ClassFileNames {
+        /** A text in a constant pool is the tag 1, its length in two bytes, and its characters. */
+        private static final Pattern NAME = Pattern.compile("(?s)\\x01\\x00(.)(aeron\\.[\\w.]+)");
+
+        private static final Map<String, String> BY_VARIABLE = read();
+
+        private static Map<String, String> read() {
+            final Map<String, String> names = new HashMap<>();
+            for (final Class<?> type : DECLARED_BY) {
+                try (InputStream file =
+                        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+                    NAME.matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
+                            .results()
+                            .filter(found ->
+                                    found.group(1).charAt(0) == found.group(2).length())
+                            .forEach(found -> names.put(EnvironmentSettings.variable(found.group(2)), found.group(2)));
+                } catch (final IOException unreadable) {
+                    throw new UncheckedIOException("cannot read a class file: class=" + type.getName(), unreadable);
+                }
+            }
+            return names;
         }
     }
 }

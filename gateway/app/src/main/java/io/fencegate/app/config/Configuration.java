@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The value and origin of every setting, parsed and validated before anything is built. It opens nothing.
@@ -42,7 +43,9 @@ public final class Configuration {
                 final Setting<?> setting = byName.get(name);
                 if (setting == null) {
                     errors.add("unknown setting: " + name + " (" + source.origin() + ")"
-                            + nearest(name, byName.keySet().stream().toList()));
+                            + nearest(name, byName.keySet().stream().toList())
+                                    .map(nearest -> ", did you mean " + nearest + "?")
+                                    .orElse(""));
                     return;
                 }
                 try {
@@ -99,8 +102,9 @@ public final class Configuration {
         return entry;
     }
 
-    private static String nearest(final String name, final List<String> names) {
-        String nearest = "";
+    /** Returns the name that a misspelt one most probably stands for. */
+    static Optional<String> nearest(final String name, final List<String> names) {
+        String nearest = null;
         int distanceLeast = Math.max(3, name.length() / 3);
         for (final String candidate : names) {
             if (Math.abs(name.length() - candidate.length()) >= distanceLeast) {
@@ -109,10 +113,10 @@ public final class Configuration {
             final int distance = distance(name, candidate);
             if (distance < distanceLeast) {
                 distanceLeast = distance;
-                nearest = ", did you mean " + candidate + "?";
+                nearest = candidate;
             }
         }
-        return nearest;
+        return Optional.ofNullable(nearest);
     }
 
     /** Returns the Levenshtein distance. */

@@ -2,6 +2,7 @@ package io.fencegate.app.process;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.EnvironmentSettings;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -75,10 +76,11 @@ public final class ChildProcess implements AutoCloseable {
     public static ChildProcess startCommand(final String name, final Path directory, final List<String> command) {
         try {
             final Path log = Files.createDirectories(directory).resolve(name + ".log");
-            final Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-            return new ChildProcess(name, log, process);
+            final ProcessBuilder builder =
+                    new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            // The caller's settings may name a real deployment's journal or ports.
+            EnvironmentSettings.removeFrom(builder.environment());
+            return new ChildProcess(name, log, builder.start());
         } catch (final IOException failed) {
             throw new CommandException(
                     ExitCode.IMPOSSIBLE, "cannot start a process: name=" + name + " reason=" + failed.getMessage());
