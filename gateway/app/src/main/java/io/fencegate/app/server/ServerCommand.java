@@ -62,6 +62,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         final LogFormat format = configuration.get(Settings.LOG_FORMAT);
         final ServerLog log = ServerLog.open(terminal.err(), format);
         try {
+            ConfigurationOptions.warnAboutVariables(configuration, terminal);
             run(configuration);
             return ExitCode.DONE.code();
         } catch (final CommandException failed) {
