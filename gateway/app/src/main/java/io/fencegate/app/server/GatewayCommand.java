@@ -2,6 +2,7 @@ package io.fencegate.app.server;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.NodeChoice;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -47,8 +48,9 @@ public final class GatewayCommand extends ServerCommand {
     @Option(
             names = "--node",
             paramLabel = "I",
-            description = "Run member I of a replicated gateway, counting from 0 in gateway.members.")
-    private Integer node;
+            converter = NodeChoice.Converter.class,
+            description = "Run member I of a replicated gateway, counting from 0 in gateway.members." + NodeChoice.HELP)
+    private NodeChoice node;
 
     @Mixin
     private FloorOption floor;
@@ -67,8 +69,9 @@ public final class GatewayCommand extends ServerCommand {
             final Configuration configuration, final Path directory, final Components components) {
         PartitionDirectories.requireOneGateway(directory);
         if (node != null) {
-            final GatewayMembers member = GatewayMembers.one(configuration, directory, terminal(), node);
-            final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
+            final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
+            final GatewayMembers member = GatewayMembers.one(configuration, directory, terminal(), index);
+            final Optional<Pinning> pinning = Pinning.ofMember(configuration, index);
             final String channel = member.launch(
                     SealKeyFile.configured(configuration),
                     floor.floor(configuration),
