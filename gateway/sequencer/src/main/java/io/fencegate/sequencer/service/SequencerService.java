@@ -301,6 +301,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         return new SnapshotAdapter(this, state().restorer());
     }
 
+    /** Returns a value that is equal on nodes that have applied the same log, and almost certainly differs otherwise. */
+    public long fingerprint() {
+        final long prime = 0x9E37_79B9_7F4A_7C15L;
+        return (clock.logTimeMs() * prime + table.revision()) * prime + timer.timerId();
+    }
+
     /** Advances log time, as every log entry must, and returns it. */
     private long advance(final long timestamp) {
         counters.onApplied(cluster.logPosition());
