@@ -1,9 +1,12 @@
 package io.fencegate.app.launch;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
@@ -11,7 +14,7 @@ import org.agrona.CloseHelper;
 /**
  * The components that a process has launched. They are closed in reverse order, also after a failed launch.
  *
- * <p>Not thread-safe, except for {@link #runChecks}.
+ * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters} and {@link #isStopping}.
  */
 public final class Components implements AutoCloseable {
     /** Thrown when shutdown is requested during start-up. */
@@ -26,7 +29,9 @@ public final class Components implements AutoCloseable {
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
+    private final Set<Path> counters = ConcurrentHashMap.newKeySet();
     private final BooleanSupplier isShutdownRequested;
+    private volatile boolean isClosed;
 
     /**
      * Creates an empty set of components.
@@ -58,6 +63,21 @@ public final class Components implements AutoCloseable {
         tasks.forEach(Runnable::run);
     }
 
+    /** Records where a component has its counters: a media driver's directory, or the link to a proxy's file. */
+    void addCounters(final Path path) {
+        counters.add(path);
+    }
+
+    /** Returns whether a component has its counters at a path. Other processes may use the same data directory. */
+    public boolean hasCounters(final Path path) {
+        return counters.contains(path);
+    }
+
+    /** Returns whether shutdown was requested, or the components are being closed for another reason. */
+    public boolean isStopping() {
+        return isClosed || isShutdownRequested.getAsBoolean();
+    }
+
     /** Adds a check that halts the process if a component can no longer serve. */
     void addCheck(final Runnable check) {
         checks.add(check);
@@ -82,6 +102,7 @@ public final class Components implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         checks.clear();
         CloseHelper.closeAll(launched);
         launched.clear();

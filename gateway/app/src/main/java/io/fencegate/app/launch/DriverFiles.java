@@ -36,12 +36,14 @@ public final class DriverFiles {
 
     /** Watches a driver that this process may restart. Its files are missing during the restart. */
     static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Components components) {
+        components.addCounters(aeronDirectory);
         components.addCheck(new DriverFiles(aeronDirectory, isRunning, DELETED)::check);
     }
 
     /** Watches the driver of another process, which also deletes its files when it stops. Call it after connecting. */
     public static void watchShared(final Path aeronDirectory, final Components components) {
         final String cause = "the media driver stopped, or its shared memory was deleted";
+        components.addCounters(aeronDirectory);
         components.addCheck(new DriverFiles(aeronDirectory, () -> true, cause)::check);
     }
 

@@ -56,7 +56,10 @@ public final class ProxyCountersFile implements AutoCloseable {
                 final DataDirectory lock = DataDirectory.tryLock(directory, "proxy" + number);
                 if (lock != null) {
                     components.add(lock);
-                    return components.add(new ProxyCountersFile(SharedMemory.of(configuration), directory, number));
+                    final ProxyCountersFile counters =
+                            components.add(new ProxyCountersFile(SharedMemory.of(configuration), directory, number));
+                    components.addCounters(link(directory, number));
+                    return counters;
                 }
             }
         } catch (final IOException unusable) {
@@ -105,7 +108,8 @@ public final class ProxyCountersFile implements AutoCloseable {
         IoUtil.delete(file.getParent().toFile(), true);
     }
 
-    private static Path link(final Path directory, final int number) {
+    /** Returns the path of the link to a proxy's counters. */
+    public static Path link(final Path directory, final int number) {
         return directory.resolve("proxy" + number + ".counters");
     }
 }

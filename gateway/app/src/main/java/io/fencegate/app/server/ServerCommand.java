@@ -15,6 +15,7 @@ import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.ServerEndpoints;
 import io.fencegate.app.launch.ShutdownSignal;
+import io.fencegate.app.stat.ProcessMetrics;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -77,12 +78,16 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     private void run(final Configuration configuration) {
-        try (ShutdownSignal shutdown = ShutdownSignal.install();
-                Components components = new Components(shutdown::isRequested)) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install()) {
             if (attached) {
                 shutdown.requestAtEndOf(terminal.in());
             }
-            serve(shutdown, configuration, components);
+            final Components components = new Components(shutdown::isRequested);
+            try (ProcessMetrics metrics =
+                            ProcessMetrics.start(configuration, options.directory(terminal), role, components);
+                    components) {
+                serve(shutdown, configuration, components, metrics);
+            }
         }
         ServerLog.writeLater(Level.INFO, role + " has stopped");
     }
@@ -102,9 +107,15 @@ public abstract class ServerCommand implements Callable<Integer> {
         return terminal;
     }
 
-    private void serve(final ShutdownSignal shutdown, final Configuration configuration, final Components components) {
+    private void serve(
+            final ShutdownSignal shutdown,
+            final Configuration configuration,
+            final Components components,
+            final ProcessMetrics metrics) {
         try {
-            printReady(launchWithProgress(configuration, components));
+            final ServerEndpoints endpoints = launchWithProgress(configuration, components);
+            metrics.onStarted(endpoints);
+            printReady(endpoints);
             while (!shutdown.await(CHECK_INTERVAL_MS)) {
                 components.runChecks();
                 components.runTasks();

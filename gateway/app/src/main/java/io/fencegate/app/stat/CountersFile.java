@@ -10,6 +10,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -72,6 +73,8 @@ final class CountersFile implements AutoCloseable {
         final MappedByteBuffer mapped;
         try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ)) {
             mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+        } catch (final NoSuchFileException stopped) {
+            return null;
         }
         mapped.order(ByteOrder.nativeOrder());
         try {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares the servers that run with those that should. A server should run if the data directory has its files, or if
@@ -20,9 +21,20 @@ final class HealthCheck {
     private final Supplier<List<ServerStats>> running;
     private final Supplier<List<ServerHealth>> stored;
     private final String role;
+    private final UnaryOperator<List<ServerHealth>> correction;
 
     HealthCheck(
             final Supplier<List<ServerStats>> running, final Supplier<List<ServerHealth>> stored, final String role) {
+        this(running, stored, role, UnaryOperator.identity());
+    }
+
+    /** Creates a check whose results pass through {@code correction}, which knows more than the counters. */
+    HealthCheck(
+            final Supplier<List<ServerStats>> running,
+            final Supplier<List<ServerHealth>> stored,
+            final String role,
+            final UnaryOperator<List<ServerHealth>> correction) {
+        this.correction = correction;
         this.running = running;
         this.stored = stored;
         this.role = role;
@@ -52,7 +64,7 @@ final class HealthCheck {
         found.forEach(stat -> expect(ServerHealth.gone(stat.role(), stat.name())));
         final Map<String, ServerHealth> servers = new TreeMap<>(expected);
         found.stream().map(ServerHealth::of).forEach(server -> servers.put(server.title(), server));
-        return List.copyOf(servers.values());
+        return correction.apply(List.copyOf(servers.values()));
     }
 
     private void expect(final ServerHealth gone) {

@@ -50,6 +50,7 @@ final class MetricsServer implements AutoCloseable {
         return new MetricsServer(HTTPServer.builder()
                 .inetAddress(address.getAddress())
                 .port(address.getPort())
+                .executorService(new EvictingExecutor())
                 .registry(registry)
                 .defaultHandler(new HealthHandler(check))
                 .buildAndStart());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,19 +34,23 @@ final class ProxyStats {
     /**
      * Reads the counters of the running proxies.
      *
+     * @param isRead selects them by the links to their counters
      * @throws CommandException USAGE if a file cannot be read
      */
-    static List<ServerStats> read(final Path directory) {
+    static List<ServerStats> read(final Path directory, final Predicate<Path> isRead) {
         final List<ServerStats> stats = new ArrayList<>();
-        numbers(directory).forEach(number -> {
-            final Map<String, String> values = values(directory, number);
-            if (Heartbeat.isAlive(
-                    number(values, "pid"), () -> number(values(directory, number), ProxyCountersFile.HEARTBEAT))) {
-                final ServerStats proxy = new ServerStats(ROLE, name(number));
-                values.forEach((name, text) -> put(proxy, name, text));
-                stats.add(proxy);
-            }
-        });
+        numbers(directory)
+                .filter(number -> isRead.test(ProxyCountersFile.link(directory, number)))
+                .forEach(number -> {
+                    final Map<String, String> values = values(directory, number);
+                    if (Heartbeat.isAlive(
+                            number(values, "pid"),
+                            () -> number(values(directory, number), ProxyCountersFile.HEARTBEAT))) {
+                        final ServerStats proxy = new ServerStats(ROLE, name(number));
+                        values.forEach((name, text) -> put(proxy, name, text));
+                        stats.add(proxy);
+                    }
+                });
         return stats;
     }
 

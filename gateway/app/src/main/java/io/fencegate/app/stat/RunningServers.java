@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -45,13 +46,20 @@ final class RunningServers {
     private final Path driver;
     private final List<Path> nodes;
     private final List<Path> members;
+    private final Predicate<Path> isRead;
     private final List<RunningServers> partitions = new ArrayList<>();
 
-    private RunningServers(final Path directory, final Path driver, final List<Path> nodes, final List<Path> members) {
+    private RunningServers(
+            final Path directory,
+            final Path driver,
+            final List<Path> nodes,
+            final List<Path> members,
+            final Predicate<Path> isRead) {
         this.directory = directory;
         this.members = members;
         this.driver = driver;
         this.nodes = nodes;
+        this.isRead = isRead;
     }
 
     /** Locates the driver directories that belong to a data directory, without reading any counters. */
@@ -59,15 +67,28 @@ final class RunningServers {
         final Path driver = configuration
                 .get(Settings.CLIENT_AERON_DIRECTORY)
                 .orElseGet(() -> Drivers.directory(configuration, directory));
+        return of(configuration, directory, driver, path -> true);
+    }
+
+    /** Like {@link #of(Configuration, Path)}, but opens only the counters that {@code isOwn} accepts. */
+    static RunningServers ofProcess(
+            final Configuration configuration, final Path directory, final Predicate<Path> isOwn) {
+        return of(configuration, directory, Drivers.directory(configuration, directory), isOwn);
+    }
+
+    private static RunningServers of(
+            final Configuration configuration, final Path directory, final Path driver, final Predicate<Path> isRead) {
         final RunningServers stats = new RunningServers(
                 directory,
                 driver,
                 SharedMemory.of(configuration).nodes(DataDirectory.sequencer(directory)),
-                members(configuration, directory));
-        for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
+                members(configuration, directory),
+                isRead);
+        final int partitions = PartitionDirectories.countOf(directory);
+        for (int index = 0; index < partitions; index++) {
             final Path own = PartitionDirectories.of(directory, index);
             stats.partitions.add(new RunningServers(
-                    own, Drivers.directory(configuration, own), List.of(), members(configuration, own)));
+                    own, Drivers.directory(configuration, own), List.of(), members(configuration, own), isRead));
         }
         return stats;
     }
@@ -101,7 +122,7 @@ final class RunningServers {
                 stats.isEmpty()
                         ? nodes
                         : nodes.stream().filter(Files::isExecutable).toList()));
-        stats.addAll(ProxyStats.read(directory));
+        stats.addAll(ProxyStats.read(directory, isRead));
         return stats;
     }
 
@@ -114,10 +135,10 @@ final class RunningServers {
         return readEach(nodes);
     }
 
-    private static List<ServerStats> readEach(final List<Path> directories) {
+    private List<ServerStats> readEach(final List<Path> directories) {
         final List<ServerStats> stats = new ArrayList<>();
         for (final Path node : directories) {
-            try (CountersFile counters = CountersFile.open(node)) {
+            try (CountersFile counters = open(node)) {
                 if (counters != null) {
                     stats.add(NodeCounters.read(node, counters));
                 }
@@ -128,9 +149,13 @@ final class RunningServers {
         return stats;
     }
 
+    private CountersFile open(final Path aeronDirectory) throws IOException {
+        return isRead.test(aeronDirectory) ? CountersFile.open(aeronDirectory) : null;
+    }
+
     private void readMember(final int id, final List<ServerStats> stats) {
         final Path aeronDirectory = members.get(id);
-        try (CountersFile counters = CountersFile.open(aeronDirectory)) {
+        try (CountersFile counters = open(aeronDirectory)) {
             if (counters == null) {
                 return;
             }
@@ -149,7 +174,7 @@ final class RunningServers {
     }
 
     private void readDriver(final List<ServerStats> stats) {
-        try (CountersFile counters = CountersFile.open(driver)) {
+        try (CountersFile counters = open(driver)) {
             if (counters == null) {
                 return;
             }

@@ -44,6 +44,11 @@ record ServerHealth(String role, String name, String state) {
         return state.equals(READY);
     }
 
+    /** Returns whether this is a member of a replicated gateway. */
+    boolean isMember() {
+        return role.equals("gateway") && name.contains("node");
+    }
+
     /** Returns the role and, if there is one, the name. */
     String title() {
         return (role + " " + name).strip();

@@ -3,6 +3,7 @@ package io.fencegate.app.stat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,8 +11,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,12 +56,49 @@ class MetricsServerTest {
         }
     }
 
+    @Test
+    void stalledClientsLoseTheirConnectionsAndAProbeIsAnswered() throws IOException, InterruptedException {
+        gateway.put("state", "SERVING");
+        final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        final List<SocketChannel> stalled = new ArrayList<>();
+        try (MetricsServer server =
+                MetricsServer.start(address, new HealthCheck(() -> List.of(gateway), List::of, null))) {
+            for (int client = 0; client < 3 * EvictingExecutor.EXCHANGES_MAX; client++) {
+                final SocketChannel socket =
+                        SocketChannel.open(new InetSocketAddress(address.getAddress(), server.port()));
+                stalled.add(socket);
+                socket.write(StandardCharsets.US_ASCII.encode("GET /metrics HTTP/1.1\r\nHost: "));
+                socket.configureBlocking(false);
+            }
+            Await.slowlyUntil(
+                    () -> stalled.stream().filter(MetricsServerTest::isOpen).count() == EvictingExecutor.EXCHANGES_MAX,
+                    () -> "the server keeps too many stalled connections");
+
+            assertEquals(List.of("gateway READY"), get(server, "/health/ready"));
+        } finally {
+            CloseHelper.closeAll(stalled);
+        }
+    }
+
+    private static boolean isOpen(final SocketChannel socket) {
+        try {
+            return socket.read(ByteBuffer.allocate(1)) >= 0;
+        } catch (final IOException reset) {
+            return false;
+        }
+    }
+
     private static void assertContains(final String line, final List<String> page) {
         assertTrue(page.contains(line), () -> line + " is not in " + String.join("\n", page));
     }
 
     private static List<String> scrape(final MetricsServer server) throws IOException, InterruptedException {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + server.port() + "/metrics"))
+        return get(server, "/metrics");
+    }
+
+    private static List<String> get(final MetricsServer server, final String path)
+            throws IOException, InterruptedException {
+        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + server.port() + path))
                 .timeout(Duration.ofSeconds(30))
                 .build();
         final HttpResponse<String> response =

@@ -1,0 +1,112 @@
+package io.fencegate.app.stat;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.ServerLog;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.ServerEndpoints;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.slf4j.event.Level;
+
+/**
+ * Serves the health and metrics of this process's servers at {@code metrics.listen}, if that is set. It reads their
+ * counters as {@code stat} does, so their threads take no part.
+ *
+ * <p>The main thread starts and closes it; requests run on the HTTP server's threads.
+ */
+public final class ProcessMetrics implements AutoCloseable {
+    private final Components components;
+    private final String role;
+    private final HealthCheck check;
+    private volatile boolean isStarted;
+    private MetricsServer server;
+    private String address;
+
+    private ProcessMetrics(
+            final Configuration configuration, final Path directory, final String role, final Components components) {
+        this.components = components;
+        // A driver and a single gateway share one counters file, so the role tells them apart. `up` has every role.
+        final String checked = HealthCheck.ROLES.contains(role) ? role : null;
+        this.role = checked == null ? "gateway" : checked;
+        check = new HealthCheck(() -> read(configuration, directory), List::of, checked, this::inProcess);
+    }
+
+    /**
+     * Starts to listen. Call it before the components are launched, and close it after them.
+     *
+     * @param role the name of the server's command
+     * @throws CommandException USAGE if the address cannot be bound
+     */
+    public static ProcessMetrics start(
+            final Configuration configuration, final Path directory, final String role, final Components components) {
+        final ProcessMetrics metrics = new ProcessMetrics(configuration, directory, role, components);
+        configuration.get(Settings.METRICS_LISTEN).ifPresent(metrics::listen);
+        return metrics;
+    }
+
+    /** Lets the readiness check pass from now on, and adds the bound address to the endpoints. */
+    public void onStarted(final ServerEndpoints endpoints) {
+        if (server != null) {
+            // A server that a check has seen stays expected.
+            check.evaluate(check.read());
+            endpoints.with(Settings.METRICS_LISTEN, address);
+        }
+        isStarted = true;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(server);
+    }
+
+    private void listen(final String endpoint) {
+        final int colon = endpoint.lastIndexOf(':');
+        final String host = endpoint.substring(0, colon);
+        final InetSocketAddress socket = new InetSocketAddress(host, Integer.parseInt(endpoint.substring(colon + 1)));
+        try {
+            if (socket.isUnresolved()) {
+                throw new UnknownHostException("unknown host");
+            }
+            server = MetricsServer.start(socket, check);
+        } catch (final IOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot serve health and metrics: metrics.listen=" + endpoint + " reason=" + unusable.getMessage()
+                            + "; each server process needs a free TCP port of its own, on an address of this host");
+        }
+        address = host + ":" + server.port();
+        ServerLog.writeLater(Level.INFO, "serving health and metrics: metrics.listen=" + address);
+    }
+
+    private List<ServerStats> read(final Configuration configuration, final Path directory) {
+        return components.isStopping()
+                ? List.of()
+                : RunningServers.ofProcess(configuration, directory, components::hasCounters)
+                        .read();
+    }
+
+    /** A process that starts or stops is live and not ready, as is a member that restarts its media driver. */
+    private List<ServerHealth> inProcess(final List<ServerHealth> servers) {
+        final List<ServerHealth> known = servers.isEmpty() ? List.of(ServerHealth.gone(role, "")) : servers;
+        return known.stream()
+                .map(found -> new ServerHealth(found.role(), found.name(), stateOf(found)))
+                .toList();
+    }
+
+    private String stateOf(final ServerHealth found) {
+        if (components.isStopping()) {
+            return "STOPPING";
+        }
+        if (!isStarted) {
+            return found.isReady() || !found.isLive() ? "STARTING" : found.state();
+        }
+        return !found.isLive() && found.isMember() ? "RESTARTING" : found.state();
+    }
+}
