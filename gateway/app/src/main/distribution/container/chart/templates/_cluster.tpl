@@ -1,0 +1,68 @@
+{{/* What the sequencer and the gateways have in common. Each template takes a role. */}}
+
+{{/* A StatefulSet's spec without its pod template. */}}
+{{- define "fencegate.statefulSet" -}}
+serviceName: {{ .root.Release.Name }}-{{ .name }}
+replicas: {{ int .values.replicas }}
+# No member is ready before the others run.
+podManagementPolicy: Parallel
+minReadySeconds: 5
+selector:
+  matchLabels: {{- include "fencegate.selector" . | nindent 4 }}
+volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      {{- with .values.storage.className }}
+      storageClassName: {{ quote . }}
+      {{- end }}
+      resources:
+        requests: {storage: {{ .values.storage.size | quote }}}
+{{- end }}
+
+{{- define "fencegate.headlessService" -}}
+apiVersion: v1
+kind: Service
+metadata: {{- include "fencegate.metadata" . | nindent 2 }}
+spec:
+  clusterIP: None
+  # Members must find each other to become ready.
+  publishNotReadyAddresses: true
+  selector: {{- include "fencegate.selector" . | nindent 4 }}
+  ports:
+    - {name: metrics, port: 9464}
+{{- end }}
+
+{{/* With one pod, a budget could only block every drain. */}}
+{{- define "fencegate.disruptionBudget" -}}
+{{- if gt (int .values.replicas) 1 }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "fencegate.metadata" . | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "fencegate.selector" . | nindent 6 }}
+{{- end }}
+{{- end }}
+
+{{/* Refuses an upgrade that changes a cluster's size or the number of partitions, unless the pods run no server. */}}
+{{- define "fencegate.requireSameShape" -}}
+{{- $installed := lookup "apps/v1" "StatefulSet" .root.Release.Namespace (include "fencegate.name" .) }}
+{{- if and $installed (not .values.maintenance) }}
+{{- range $name, $value := pick .values "replicas" "partitions" }}
+{{- $before := dig "metadata" "annotations" (print "fencegate.io/" $name) "" $installed }}
+{{- if and $before (ne (int $before) (int $value)) }}
+{{- fail (printf "%s.%s is %s, and cannot change to %d while the servers run, because their data records it; see \"Grow\" in docs/kubernetes.md" $.name $name $before (int $value)) }}
+{{- end }}
+{{- end }}
+{{- end -}}
+annotations:
+  {{- range $name, $value := pick .values "replicas" "partitions" }}
+  fencegate.io/{{ $name }}: {{ int $value | quote }}
+  {{- end }}
+{{- end }}

@@ -1,0 +1,32 @@
+{{- /* Refusals that values.schema.json cannot express or explain. This template renders nothing. */}}
+{{- $values := .Values }}
+
+{{- /* A pod's revision label holds the StatefulSet's name and a hash, in 63 characters. */}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,37}[a-z0-9])?$" .Release.Name) }}
+{{- fail (printf "the release name %s is part of host names; start it with a letter, and use at most 39 letters, digits and hyphens" .Release.Name) }}
+{{- end }}
+
+{{- if and $values.proxy.replicas (not $values.proxy.insecure) (not (and $values.proxy.tls.enabled $values.logins.enabled)) }}
+{{- fail "the proxy needs proxy.tls.enabled and logins.enabled; to run it without, set proxy.insecure=true" }}
+{{- end }}
+{{- if and $values.proxy.tls.clientCertificates (not $values.proxy.tls.enabled) }}
+{{- fail "proxy.tls.clientCertificates needs proxy.tls.enabled" }}
+{{- end }}
+{{- if eq (int $values.gateway.pinnedCores) 1 }}
+{{- fail "gateway.pinnedCores must be 0 or at least 2: one core for the event loop, and one for the other threads" }}
+{{- end }}
+
+{{- define "fencegate.mebibytes" }}
+{{- $units := dict "Mi" 1 "Gi" 1024 "Ti" 1048576 "M" 0.953674 "G" 953.674 "T" 953674 }}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]+$" .)) | int }}
+{{- end }}
+{{- range $name := list "sequencer" "gateway" "proxy" }}
+{{- $role := get $values $name }}
+{{- if lt (int (include "fencegate.mebibytes" $role.sharedMemory)) 256 }}
+{{- fail (printf "%s.sharedMemory is %s; give it at least 256Mi, or the server keeps its buffers on disk" $name $role.sharedMemory) }}
+{{- end }}
+{{- $least := ternary 1024 512 (gt (int $role.pinnedCores) 0) }}
+{{- if lt (int (include "fencegate.mebibytes" $role.resources.limits.memory)) $least }}
+{{- fail (printf "%s.resources.limits.memory is %s; give it at least %dMi" $name $role.resources.limits.memory $least) }}
+{{- end }}
+{{- end }}
