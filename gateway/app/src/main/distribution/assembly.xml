@@ -88,11 +88,24 @@
             <directory>src/main/distribution</directory>
             <outputDirectory>/</outputDirectory>
             <includes>
+                <include>container/Dockerfile</include>
+                <include>container/compose.yaml</include>
+                <include>container/chart/**</include>
                 <include>licences/*.txt</include>
                 <include>sample/**</include>
                 <include>systemd/*.service</include>
             </includes>
             <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>src/main/distribution</directory>
+            <outputDirectory>/</outputDirectory>
+            <includes>
+                <include>container/build-image</include>
+                <include>container/create-secrets</include>
+            </includes>
+            <fileMode>0755</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
