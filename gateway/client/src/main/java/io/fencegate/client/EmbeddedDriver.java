@@ -5,6 +5,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.client.link.ClientNameResolver;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.codecs.wakeup.LocalDriver;
@@ -87,6 +88,9 @@ public final class EmbeddedDriver {
         if (context.sendChannelEndpointSupplier() == null
                 && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
             context.sendChannelEndpointSupplier(RequestEndpoint::new);
+        }
+        if (context.nameResolver() == null) {
+            context.nameResolver(new ClientNameResolver());
         }
         return MediaDriver.launch(ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)

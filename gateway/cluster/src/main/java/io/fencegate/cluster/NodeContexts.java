@@ -18,14 +18,18 @@ import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.MemberNameResolver;
+import io.fencegate.cluster.driver.MemberSendEndpoint;
 import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.integrity.FrameChecksum;
 import java.io.File;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.agrona.SemanticVersion;
 import org.agrona.SystemUtil;
@@ -67,6 +71,7 @@ final class NodeContexts {
     private final NodeConfig config;
     private final NodeDirectories directories;
     private final AuthenticatorSupplier authenticators;
+    private final List<String> hosts;
     private final ErrorHandler errorHandler;
     private final MonotonicClock clock = new MonotonicClock();
     private final String aeronDirectory;
@@ -79,18 +84,34 @@ final class NodeContexts {
         this.config = config;
         this.directories = directories;
         this.authenticators = authenticators;
-        this.errorHandler = errorHandler;
+        hosts = config.members().stream().map(MemberAddress::host).toList();
+        // A member whose name does not resolve is merely down. The resolver reports it.
+        this.errorHandler = error -> {
+            if (!MemberNameResolver.isUnresolved(error, hosts)) {
+                errorHandler.onError(error);
+            }
+        };
         aeronDirectory = config.storage().aeronDirectory().toString();
     }
 
     MediaDriver.Context driver(final Runnable terminationHook) {
-        return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(new MediaDriver.Context()))
+        return driver(terminationHook, message -> {});
+    }
+
+    /** The listener receives a line when a member's name stops resolving, resolves again, or moves. */
+    MediaDriver.Context driver(final Runnable terminationHook, final Consumer<String> listener) {
+        final InetAddress local = new InetSocketAddress(config.self().bindHost(), 0).getAddress();
+        if (local == null) {
+            throw new IllegalArgumentException(
+                    "cannot resolve the node's own host: host=" + config.self().bindHost());
+        }
+        final MediaDriver.Context context = MemberSendEndpoint.install(new MediaDriver.Context());
+        return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(context, local))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .nameResolver(new MemberNameResolver(
-                        config.members().stream().map(MemberAddress::host).toList()))
+                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, listener))
                 .asyncExecutorThreadFactory(threadFactory(ClusterThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
                 .timerIntervalNs(

@@ -11,6 +11,7 @@ import io.fencegate.app.config.Source;
 import io.fencegate.app.config.ValueSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import picocli.CommandLine.Option;
  * {@code --config}, environment variables, system properties, {@code --set} and the command's own flags.
  */
 public final class ConfigurationOptions {
+    private static final String NAME_CACHE_SECONDS = "2";
+
     @Option(
             names = "--dir",
             paramLabel = "DIR",
@@ -76,6 +79,7 @@ public final class ConfigurationOptions {
      * @throws ConfigurationException if the configuration is invalid
      */
     public Configuration read(final Terminal terminal, final List<Source> endpoints, final Map<String, String> flags) {
+        shortenNameCache();
         final List<Source> sources = new ArrayList<>();
         sources.add(Settings.profile(profileName(terminal)));
         sources.addAll(endpoints);
@@ -126,6 +130,18 @@ public final class ConfigurationOptions {
         new EnvironmentSettings(terminal.environment())
                 .warnings(configuration.settings())
                 .forEach(warning -> ServerLog.write(terminal.err(), Level.WARN, warning));
+    }
+
+    /**
+     * The JVM caches an address for 30 s and a failed lookup for 10 s, which would delay finding a server that has
+     * moved. It reads these properties at its first lookup. A lifetime that the user has set stays.
+     */
+    private static void shortenNameCache() {
+        if (Security.getProperty("networkaddress.cache.ttl") == null
+                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty("networkaddress.cache.ttl", NAME_CACHE_SECONDS);
+            Security.setProperty("networkaddress.cache.negative.ttl", NAME_CACHE_SECONDS);
+        }
     }
 
     private static Configuration validate(final List<Source> sources) {

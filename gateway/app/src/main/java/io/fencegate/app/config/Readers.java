@@ -126,6 +126,16 @@ public final class Readers {
         };
     }
 
+    /** Reads a host name or address without a port. An IPv6 address may have brackets. */
+    static SettingReader<String> host() {
+        return text -> {
+            if (!text.matches("[\\w.-]+|(\\p{XDigit}*:){2,7}[\\p{XDigit}.]*|\\[(\\p{XDigit}*:){2,7}[\\p{XDigit}.]*]")) {
+                throw new IllegalArgumentException("expected a host name or address without a port, such as 0.0.0.0");
+            }
+            return text;
+        };
+    }
+
     /** Reads the {@code host:port} of a listener, where port 0 stands for any free port. */
     static SettingReader<String> listenEndpoint() {
         return text -> {

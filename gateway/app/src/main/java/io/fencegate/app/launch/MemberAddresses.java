@@ -73,6 +73,8 @@ public final class MemberAddresses {
                     "no such member: --node " + id + " members=" + members.size()
                             + "; members are numbered from 0 in the order of gateway.members");
         }
+        final MemberAddress own = members.get(id);
+        members.set(id, own.boundTo(OwnAddress.bindHost(configuration, own.host())));
         requirePorts(members, id, "");
         return members;
     }
@@ -110,16 +112,18 @@ public final class MemberAddresses {
         int port = member.ingressPort();
         try {
             for (; port <= member.archivePort(); port++) {
-                new DatagramSocket(new InetSocketAddress(member.host(), port)).close();
+                new DatagramSocket(new InetSocketAddress(member.bindHost(), port)).close();
             }
             port = member.archivePort();
             try (ServerSocket socket = new ServerSocket()) {
                 socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(member.host(), port));
+                socket.bind(new InetSocketAddress(member.bindHost(), port));
             }
             return "";
         } catch (final IOException taken) {
-            return "endpoint=" + member.endpoint(port) + " reason=" + taken.getMessage();
+            return "endpoint=" + member.endpoint(port)
+                    + (member.bindHost().equals(member.host()) ? "" : " bind.address=" + member.bindHost()) + " reason="
+                    + taken.getMessage();
         }
     }
 }

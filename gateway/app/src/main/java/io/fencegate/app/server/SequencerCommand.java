@@ -8,6 +8,7 @@ import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.OwnAddress;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.Sequencers;
 import io.fencegate.app.launch.ServerEndpoints;
@@ -65,15 +66,15 @@ public final class SequencerCommand extends ServerCommand {
                 .<SealKey.Source>map(file -> file::all)
                 .orElseGet(SealKey.Source::of);
         final Admission admission = Admissions.ofSequencer(configuration, terminal());
-        final String endpoints = node == null
-                ? Sequencers.launch(configuration, own, keys, admission, components)
-                : Sequencers.launchNode(
-                        configuration,
-                        node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal()),
-                        own,
-                        keys,
-                        admission,
-                        components);
+        final String endpoints;
+        if (node == null) {
+            endpoints = Sequencers.launch(configuration, own, keys, admission, components);
+        } else {
+            final int index = node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal());
+            final Configuration bound =
+                    OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, index, components);
+            endpoints = Sequencers.launchNode(bound, index, own, keys, admission, components);
+        }
         Admissions.report(admission, terminal());
         pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
         return new ServerEndpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);

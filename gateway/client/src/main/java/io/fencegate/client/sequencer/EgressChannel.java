@@ -2,7 +2,6 @@ package io.fencegate.client.sequencer;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
@@ -10,23 +9,24 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The channel on which the sequencer responds to this client. Sequencer nodes resolve no client host name except
  * localhost, so this class resolves any other name, again for each connection. It does so on a separate thread, because
- * DNS may be slow.
+ * DNS may be slow. The host {@value ReplyRoute#ANY_HOST} stands for the local address that routes to the sequencer.
  *
  * <p>Used on the client's thread.
  */
 final class EgressChannel {
     private final String channel;
+    private final String ingressEndpoints;
     private final String host;
     private CompletableFuture<String> withAddress;
 
     /** Parses an Aeron channel URI, and throws {@link IllegalArgumentException} if it is malformed. */
-    EgressChannel(final String channel) {
+    EgressChannel(final String channel, final String ingressEndpoints) {
+        this.ingressEndpoints = ingressEndpoints;
         this.channel = channel;
         final String endpoint = ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
         final int end = endpoint == null ? -1 : endpoint.lastIndexOf(':');
-        host = end <= 0 || endpoint.charAt(0) == '[' || endpoint.matches("([0-9.]+|localhost):.*")
-                ? null
-                : endpoint.substring(0, end);
+        final String given = end <= 0 ? "" : endpoint.substring(0, end);
+        host = given.equals(ReplyRoute.ANY_HOST) || !given.matches("|\\[.*|[0-9.]+|localhost") ? given : null;
     }
 
     /**
@@ -53,9 +53,10 @@ final class EgressChannel {
 
     private String lookUp() {
         try {
-            final InetAddress address = InetAddress.getByName(host);
-            final String text =
-                    address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
+            final InetAddress address = host.equals(ReplyRoute.ANY_HOST)
+                    ? ReplyRoute.find(ingressEndpoints).orElseThrow(UnknownHostException::new)
+                    : InetAddress.getByName(host);
+            final String text = ReplyRoute.format(address);
             final ChannelUri uri = ChannelUri.parse(channel);
             uri.put(
                     CommonContext.ENDPOINT_PARAM_NAME,

@@ -88,7 +88,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             final EgressAdapter adapter) {
         this.aeron = aeron;
         this.ingressEndpoints = ingressEndpoints;
-        this.egressChannel = new EgressChannel(egressChannel);
+        this.egressChannel = new EgressChannel(egressChannel, ingressEndpoints);
         this.logins = logins;
         this.connectTimer = connectTimer;
         this.backoff = backoff;

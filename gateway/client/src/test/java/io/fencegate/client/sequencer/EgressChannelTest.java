@@ -22,7 +22,7 @@ class EgressChannelTest {
                 "aeron:udp?endpoint=localhost:0"
             })
     void whatHasNoNameIsSaidAtOnce(final String channel) {
-        assertEquals(channel, new EgressChannel(channel).poll());
+        assertEquals(channel, new EgressChannel(channel, "0=127.0.0.1:9000").poll());
     }
 
     @ParameterizedTest
@@ -31,7 +31,7 @@ class EgressChannelTest {
         "aeron:udp?endpoint=no-such-host.invalid:0, aeron:udp?endpoint=no-such-host.invalid:0"
     })
     void aNameIsLookedUpForEachConnection(final String channel, final String expected) {
-        final EgressChannel egress = new EgressChannel(channel);
+        final EgressChannel egress = new EgressChannel(channel, "0=127.0.0.1:9000");
         for (int connection = 0; connection < 2; connection++) {
             Await.until(() -> egress.poll() != null);
             assertEquals(expected, egress.poll());
@@ -41,6 +41,6 @@ class EgressChannelTest {
 
     @Test
     void whatIsNoChannelIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> new EgressChannel("nonsense"));
+        assertThrows(IllegalArgumentException.class, () -> new EgressChannel("nonsense", ""));
     }
 }

@@ -15,10 +15,28 @@ import java.util.StringJoiner;
  * @param logPort the port on which a follower receives the log
  * @param catchupPort the port for follower catch-up
  * @param archivePort the port for archive control and log replication
+ * @param bindHost the local address on which the member binds its ports; no other member or client sees it
  */
 public record MemberAddress(
-        String host, int ingressPort, int consensusPort, int logPort, int catchupPort, int archivePort) {
+        String host,
+        int ingressPort,
+        int consensusPort,
+        int logPort,
+        int catchupPort,
+        int archivePort,
+        String bindHost) {
     private static final int PORT_MAX = 65_535;
+
+    /** Creates the address of a member that binds its ports on {@code host}. */
+    public MemberAddress(
+            final String host,
+            final int ingressPort,
+            final int consensusPort,
+            final int logPort,
+            final int catchupPort,
+            final int archivePort) {
+        this(host, ingressPort, consensusPort, logPort, catchupPort, archivePort, host);
+    }
 
     /**
      * Validates the values.
@@ -78,6 +96,11 @@ public record MemberAddress(
                     .toString());
         }
         return clusterMembers.toString();
+    }
+
+    /** Returns a copy that binds its ports on another local address, which may be the wildcard. */
+    public MemberAddress boundTo(final String local) {
+        return new MemberAddress(host, ingressPort, consensusPort, logPort, catchupPort, archivePort, local);
     }
 
     /** Returns {@code host:port} for a port of this host, with an IPv6 address in brackets. */

@@ -1,36 +1,70 @@
 package io.fencegate.cluster.driver;
 
 import io.aeron.driver.DefaultNameResolver;
+import io.fencegate.codecs.net.HostAddresses;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
 /**
- * Lets a node's media driver resolve only the members' names, localhost and literal addresses. Clients name their
- * response endpoint before they are authenticated, and must use an address for it. Otherwise an unresponsive name
- * server could stall the node.
+ * Lets a node's media driver resolve only the members' names, localhost and literal addresses, and never wait long for
+ * a name server. Clients name their response endpoint before they are authenticated, and must use an address for it.
  *
  * <p>Thread-safe.
  */
 public final class MemberNameResolver extends DefaultNameResolver {
-    private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-
-    /** Matches the literal addresses that Java parses without a DNS lookup. */
-    private static final Pattern ADDRESS = Pattern.compile(BYTE + "(\\." + BYTE + "){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.%]*");
+    /** What precedes the endpoint in Aeron's error for a name that does not resolve. */
+    public static final String UNRESOLVED = "unresolved - endpoint=";
 
     private final Set<String> hosts;
+    private final String ownHost;
+    private final InetAddress bindAddress;
+    private final HostAddresses addresses;
 
-    /** Creates a resolver for the members' host names or addresses. */
-    public MemberNameResolver(final Collection<String> hosts) {
+    /**
+     * Creates a resolver.
+     *
+     * @param hosts the members' host names or addresses
+     * @param ownHost this member's, which stands for {@code bindAddress} until it resolves
+     * @param listener receives a line when a name stops resolving, resolves again, or moves
+     */
+    public MemberNameResolver(
+            final Collection<String> hosts,
+            final String ownHost,
+            final InetAddress bindAddress,
+            final Consumer<String> listener) {
         this.hosts = Set.copyOf(hosts);
+        this.ownHost = ownHost;
+        this.bindAddress = bindAddress;
+        addresses = new HostAddresses(listener);
+    }
+
+    /** Returns whether an error only says that one of these hosts does not resolve. */
+    public static boolean isUnresolved(final Throwable error, final Collection<String> hosts) {
+        final String message = String.valueOf(error.getMessage());
+        return hosts.stream().anyMatch(host -> message.contains(UNRESOLVED + host + ":"));
     }
 
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
-        final boolean isKnown = "localhost".equals(name)
-                || hosts.contains(name)
-                || ADDRESS.matcher(name).matches();
-        return isKnown ? super.resolve(name, uriParamName, isReResolution) : null;
+        final InetAddress address =
+                hosts.contains(name) || HostAddresses.isFixed(name) ? addresses.resolve(name) : null;
+        return address == null && name.equals(ownHost) ? bindAddress : address;
+    }
+
+    /** Starts the lookups now, so that the consensus module never waits for a first one. */
+    @Override
+    public void onStart() {
+        hosts.forEach(addresses::resolve);
+    }
+
+    @Override
+    public void onClose() {
+        addresses.close();
+    }
+
+    HostAddresses addresses() {
+        return addresses;
     }
 }

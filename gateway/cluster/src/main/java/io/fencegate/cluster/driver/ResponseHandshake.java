@@ -43,8 +43,7 @@ final class ResponseHandshake {
     /** Replaces a driver's send endpoints, unless they are configured already. */
     static ResponseHandshake install(final MediaDriver.Context context) {
         final ResponseHandshake handshake = new ResponseHandshake();
-        if (context.sendChannelEndpointSupplier() == null
-                && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
+        if (MemberSendEndpoint.isReplaceable(context)) {
             context.sendChannelEndpointSupplier((channel, status, concluded) -> channel.isResponseControlMode()
                     ? handshake.new Endpoint(channel, status, concluded)
                     : new ServerSendEndpoint(channel, status, concluded));

@@ -1,7 +1,6 @@
 package io.fencegate.cluster.driver;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.fencegate.codecs.wakeup.ControlPollTimer;
 import java.net.InetSocketAddress;
@@ -9,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /** A send endpoint of a server that reads its socket only as often as a {@link ControlPollTimer} allows. */
-class ServerSendEndpoint extends SendChannelEndpoint {
+class ServerSendEndpoint extends MemberSendEndpoint {
     private final ControlPollTimer timer = new ControlPollTimer();
 
     ServerSendEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {

@@ -6,6 +6,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.cluster.driver.MemberNameResolver;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,7 +51,7 @@ public final class StatusExchange implements AutoCloseable {
      * @param featureLevel the highest feature level that this member supports
      * @param endpoints each member's consensus endpoint as {@code host:port}, ordered by member ID
      * @param listener receives each status from another member
-     * @param errorHandler receives the errors of endpoints that cannot be resolved or reached
+     * @param errorHandler receives the errors of endpoints that cannot be reached
      */
     public StatusExchange(
             final Aeron aeron,
@@ -124,7 +125,10 @@ public final class StatusExchange implements AutoCloseable {
             try {
                 publications[member] = aeron.addExclusivePublication(CHANNEL + endpoints.get(member), STREAM_ID);
             } catch (final RegistrationException unreachable) {
-                errorHandler.onError(unreachable);
+                // The node's resolver reports such a name.
+                if (!String.valueOf(unreachable.getMessage()).contains(MemberNameResolver.UNRESOLVED)) {
+                    errorHandler.onError(unreachable);
+                }
             }
         }
         return publications[member] != null;

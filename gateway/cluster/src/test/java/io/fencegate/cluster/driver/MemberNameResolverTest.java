@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.fencegate.testsupport.Await;
 import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which names a node asks the machine for. */
 class MemberNameResolverTest {
-    private static final MemberNameResolver NAMES = new MemberNameResolver(List.of("127.0.0.1"));
+    private static final MemberNameResolver NAMES = resolverOf("127.0.0.1");
+
+    private static MemberNameResolver resolverOf(final String peer) {
+        return new MemberNameResolver(
+                List.of("localhost", peer), "localhost", InetAddress.getLoopbackAddress(), line -> {});
+    }
 
     private static InetAddress resolve(final MemberNameResolver names, final String name) {
         return names.resolve(name, "endpoint", false);
@@ -34,6 +40,12 @@ class MemberNameResolverTest {
     void aNameIsLookedUpOnlyIfItIsAMembers() throws Exception {
         final String host = InetAddress.getLocalHost().getHostName();
         assertNull(resolve(NAMES, host));
-        assertEquals(InetAddress.getByName(host), resolve(new MemberNameResolver(List.of(host)), host));
+        final MemberNameResolver names = resolverOf(host);
+        try {
+            Await.until(() -> resolve(names, host) != null, () -> "unresolved: " + host);
+            assertEquals(InetAddress.getByName(host), resolve(names, host));
+        } finally {
+            names.onClose();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.replica.transfer;
 
 import io.fencegate.replica.state.LogPoint;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param clusterId identifies the cluster
  * @param memberId this member
- * @param addresses of all members' servers, by member ID
+ * @param addresses of all members' servers, by member ID; this member's is the one that it binds
  */
 public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses) {
     /** {@return the number of other members that run with an open journal} */
@@ -26,12 +27,20 @@ public record Peers(long clusterId, int memberId, List<InetSocketAddress> addres
     /** {@return a record that is not before any that was acknowledged before this call, if a leader confirms one} */
     public Optional<LogPoint> confirmEnd() {
         for (int i = 0; i < addresses.size(); i++) {
-            final LogPoint end = queryEnd(addresses.get((memberId + i) % addresses.size()));
+            final LogPoint end = queryEnd(i == 0 ? own() : addresses.get((memberId + i) % addresses.size()));
             if (end.position() > 0) {
                 return Optional.of(end);
             }
         }
         return Optional.empty();
+    }
+
+    /** Java would connect to this host's name in place of the wildcard address, and the name may not resolve. */
+    private InetSocketAddress own() {
+        final InetSocketAddress bound = addresses.get(memberId);
+        return bound.getHostString().matches("[0.:\\[\\]]+")
+                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), bound.getPort())
+                : bound;
     }
 
     private boolean isRunning(final InetSocketAddress address) {

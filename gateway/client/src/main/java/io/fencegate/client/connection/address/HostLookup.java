@@ -1,13 +1,11 @@
 package io.fencegate.client.connection.address;
 
 import io.fencegate.client.ClientConfig;
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.Inet6Address;
+import io.fencegate.client.sequencer.ReplyRoute;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -15,28 +13,18 @@ import java.util.regex.Pattern;
 /** Name and route look-ups for the hosts in endpoint lists and channels. They may block on the name service. */
 public final class HostLookup {
     private static final Pattern HOST = Pattern.compile("(?:^|[=,])(\\[[^]]+]|[^=,|:?\\[\\]]+):\\d{1,5}(?=[,;|]|$)");
-    private static final int ANY_PORT = 9;
 
     private HostLookup() {}
 
-    /** Returns a channel on the local address that routes to the sequencer, or the loopback default. */
+    /**
+     * Returns a channel on the local address that routes to the sequencer, or the loopback default. While there is no
+     * route, it returns a channel that looks for one at each connection attempt.
+     */
     public static String replyChannel(final String sequencerEndpoints) {
-        for (final String host : hosts(sequencerEndpoints)) {
-            // Connecting a datagram socket selects a route and sends nothing.
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(new InetSocketAddress(InetAddress.getByName(host), ANY_PORT));
-                final InetAddress local = socket.getLocalAddress();
-                if (local instanceof Inet6Address) {
-                    return "aeron:udp?endpoint=[" + local.getHostAddress() + "]:0";
-                }
-                if (!local.isLoopbackAddress()) {
-                    return "aeron:udp?endpoint=" + local.getHostAddress() + ":0";
-                }
-            } catch (final IOException ignored) {
-                // Another node may have a route; if none has, connecting reports it.
-            }
-        }
-        return ClientConfig.EGRESS_CHANNEL_DEFAULT;
+        final Optional<InetAddress> local = ReplyRoute.find(sequencerEndpoints);
+        return local.filter(ReplyRoute::isIpv4Loopback).isPresent()
+                ? ClientConfig.EGRESS_CHANNEL_DEFAULT
+                : "aeron:udp?endpoint=" + local.map(ReplyRoute::format).orElse(ReplyRoute.ANY_HOST) + ":0";
     }
 
     /** Returns the hosts that do not resolve, sorted. A misspelt name otherwise looks like a silent server. */

@@ -1,0 +1,30 @@
+package io.fencegate.client.link;
+
+import io.aeron.driver.DefaultNameResolver;
+import io.fencegate.codecs.net.HostAddresses;
+import java.net.InetAddress;
+
+/**
+ * Resolves names for a client's media driver without waiting long for a name server. The driver runs one command at a
+ * time, so one slow name would keep the client from all servers.
+ *
+ * <p>Thread-safe.
+ */
+public final class ClientNameResolver extends DefaultNameResolver {
+    private final HostAddresses addresses = new HostAddresses(message -> {});
+
+    @Override
+    public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
+        return addresses.resolve(name);
+    }
+
+    @Override
+    public void onClose() {
+        addresses.close();
+    }
+
+    /** {@return the addresses of the names in use} */
+    public HostAddresses addresses() {
+        return addresses;
+    }
+}
