@@ -237,7 +237,7 @@ public final class ClusterNode implements AutoCloseable {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
         idleStrategies = NodeIdleStrategies.of(config, hosted);
         final MediaDriver.Context driverContext =
-                idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver")));
+                idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
         hosted.configure(driverContext);
         driver = MediaDriver.launch(driverContext);
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
@@ -409,7 +409,7 @@ public final class ClusterNode implements AutoCloseable {
                     && deadlineNs - System.nanoTime() > 0
                     && !PortPlaceholder.isOccupying(PortPlaceholder.Protocol.UDP, self.catchupPort())) {
                 try {
-                    new DatagramSocket(new InetSocketAddress(self.host(), self.catchupPort())).close();
+                    new DatagramSocket(new InetSocketAddress(self.bindHost(), self.catchupPort())).close();
                     return;
                 } catch (final IOException stillBound) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MAINTENANCE_IDLE_MS));

@@ -176,7 +176,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
 
     static Peers peersOf(final MemberConfig config, final long clusterId) {
         final List<InetSocketAddress> addresses = config.node().members().stream()
-                .map(member -> InetSocketAddress.createUnresolved(member.host(), member.archivePort()))
+                .map(member -> InetSocketAddress.createUnresolved(member.bindHost(), member.archivePort()))
                 .toList();
         return new Peers(clusterId, config.node().memberId(), addresses);
     }

@@ -49,6 +49,22 @@ public final class SequencerNode implements AutoCloseable {
                 .get(0);
     }
 
+    /**
+     * Like {@link #launch(SequencerConfig, StopListener)}, for a node that others reach on another address than it
+     * binds, as behind NAT.
+     *
+     * @param config the node's configuration, with the addresses that others use
+     * @param bindHost the local address on which it binds its ports, which may be the wildcard
+     * @param listener notified when the node fails
+     * @return the running node; the caller must close it
+     */
+    public static SequencerNode launch(
+            final SequencerConfig config, final String bindHost, final StopListener listener) {
+        final NodeConfig node = config.toNodeConfig(UnaryOperator.identity()).boundTo(bindHost);
+        return launchAll(List.of(node), List.of(HostedSequencer.leaseTable(config, listener)), listener)
+                .get(0);
+    }
+
     /** Starts a node that hosts the given service instead of the lease service. */
     static SequencerNode launch(
             final SequencerConfig config,
@@ -68,6 +84,11 @@ public final class SequencerNode implements AutoCloseable {
         final List<NodeConfig> configs = services.stream()
                 .map(service -> service.config().toNodeConfig(idleDecorator))
                 .toList();
+        return launchAll(configs, services, listener);
+    }
+
+    private static List<SequencerNode> launchAll(
+            final List<NodeConfig> configs, final List<HostedSequencer> services, final StopListener listener) {
         try {
             final List<ClusterNode> nodes = ClusterNode.launchAll(configs, services, new StopListenerAdapter(listener));
             return IntStream.range(0, nodes.size())

@@ -351,7 +351,7 @@ public final class Settings {
     public static final Setting<Optional<String>> BIND_ADDRESS = new Setting<>(
             "bind.address",
             "",
-            Readers.optional(Readers.text()),
+            Readers.optional(Readers.host()),
             "Local address, such as 0.0.0.0, on which a sequencer node or a gateway binds its ports, if others reach"
                     + " it on another one. Empty: its address in sequencer.members, gateway.members or gateway.udp.*.");
 

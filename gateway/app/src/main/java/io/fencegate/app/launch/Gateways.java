@@ -81,7 +81,8 @@ public final class Gateways {
                 Runtime.getRuntime().maxMemory());
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
-        final GatewayConfig config = config(configuration, directory, aeronDirectory, source)
+        final GatewayConfig config = config(
+                        OwnAddress.awaitOfGateway(configuration, components), directory, aeronDirectory, source)
                 .withCredentials(Admissions.ofGateway(configuration, terminal));
         // Report an invalid key file before the warm-up and recovery, which may be slow.
         source.read();

@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -152,7 +153,7 @@ public final class Sequencers {
             final Components components) {
         final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
-        requirePorts(members, node, "");
+        requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
         try {
@@ -163,6 +164,7 @@ public final class Sequencers {
                             .withUpkeep(maintenance(configuration))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
+                    OwnAddress.bindHost(configuration, members.get(node).host()),
                     new Listener()));
             SharedMemory.protect(aeronDirectory);
             DriverFiles.watchOwn(aeronDirectory, components);
@@ -199,6 +201,7 @@ public final class Sequencers {
             requirePorts(
                     members,
                     node,
+                    Optional.empty(),
                     "; this command runs every node here: unset sequencer.members, or run `sequencer --node` on each host");
         }
         if (!members.isEmpty()) {
@@ -277,7 +280,8 @@ public final class Sequencers {
     }
 
     /** A node that cannot bind its ports would start, but never join the others. */
-    private static void requirePorts(final List<MemberEndpoints> members, final int node, final String advice) {
+    private static void requirePorts(
+            final List<MemberEndpoints> members, final int node, final Optional<String> bindHost, final String advice) {
         if (members.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -293,11 +297,12 @@ public final class Sequencers {
         final MemberEndpoints own = members.get(node);
         for (int port = own.ingressPort(); port < own.ingressPort() + MemberEndpoints.PORTS; port++) {
             try {
-                new DatagramSocket(new InetSocketAddress(own.host(), port)).close();
+                new DatagramSocket(new InetSocketAddress(bindHost.orElse(own.host()), port)).close();
             } catch (final IOException taken) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         "cannot bind a sequencer port: node=" + node + " endpoint=" + own.host() + ":" + port
+                                + bindHost.map(host -> " bind.address=" + host).orElse("")
                                 + " reason=" + taken.getMessage() + "; a node needs " + MemberEndpoints.PORTS
                                 + " consecutive UDP ports on this host, starting at its port in sequencer.members"
                                 + advice);

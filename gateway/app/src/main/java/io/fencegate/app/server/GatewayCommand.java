@@ -13,6 +13,7 @@ import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.GatewayMembers;
 import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.OwnAddress;
 import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.ServerEndpoints;
@@ -70,7 +71,11 @@ public final class GatewayCommand extends ServerCommand {
         PartitionDirectories.requireOneGateway(directory);
         if (node != null) {
             final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
-            final GatewayMembers member = GatewayMembers.one(configuration, directory, terminal(), index);
+            final GatewayMembers member = GatewayMembers.one(
+                    OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, index, components),
+                    directory,
+                    terminal(),
+                    index);
             final Optional<Pinning> pinning = Pinning.ofMember(configuration, index);
             final String channel = member.launch(
                     SealKeyFile.configured(configuration),

@@ -1,5 +1,6 @@
 package io.fencegate.cluster.config;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,6 +38,13 @@ public record NodeConfig(
     public static void checkMembers(final int memberId, final int members) {
         Ranges.check(members <= MEMBERS_MAX && members % 2 == 1, "members", members, "1, 3 or 5");
         Ranges.check(memberId >= 0 && memberId < members, "memberId", memberId, "0 to " + (members - 1));
+    }
+
+    /** Returns a copy whose node binds its ports on another local address than it advertises. */
+    public NodeConfig boundTo(final String bindHost) {
+        final List<MemberAddress> bound = new ArrayList<>(members);
+        bound.set(memberId, self().boundTo(bindHost));
+        return new NodeConfig(role, memberId, bound, storage, timings, threading, maintenance);
     }
 
     /** {@return this node's address} */
