@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 
 /** Runs the operating system's tools, such as {@code mount}. Thread-safe. */
 public final class Shell {
+    private record Result(boolean isSuccess, String output) {}
+
     private Shell() {}
 
     /**
@@ -15,10 +17,17 @@ public final class Shell {
      * @throws CommandException USAGE, with the program's output, if it fails
      */
     public static void run(final String... command) {
-        final String failure = failure(command);
-        if (failure != null) {
-            throw new CommandException(ExitCode.USAGE, "command failed: " + String.join(" ", command) + ": " + failure);
+        output(command);
+    }
+
+    /** Like {@link #run}, and returns the program's output without surrounding white space. */
+    public static String output(final String... command) {
+        final Result result = execute(command);
+        if (!result.isSuccess()) {
+            throw new CommandException(
+                    ExitCode.USAGE, "command failed: " + String.join(" ", command) + ": " + result.output());
         }
+        return result.output();
     }
 
     /** Runs a program and returns whether it succeeded. */
@@ -28,16 +37,21 @@ public final class Shell {
 
     /** Runs a program and returns why it failed, or null if it succeeded. */
     public static String failure(final String... command) {
+        final Result result = execute(command);
+        return result.isSuccess() ? null : result.output();
+    }
+
+    private static Result execute(final String... command) {
         try {
             final Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? null : output.strip();
+            return new Result(process.waitFor() == 0, output.strip());
         } catch (final IOException missing) {
-            return missing.getMessage();
+            return new Result(false, missing.getMessage());
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return "interrupted";
+            return new Result(false, "interrupted");
         }
     }
 }

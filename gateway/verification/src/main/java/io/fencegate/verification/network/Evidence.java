@@ -47,9 +47,12 @@ final class Evidence {
         }
     }
 
-    /** Copies the history, and the members' logs, disks and counters. */
-    static void save(final History history, final Path directory) {
+    /** Copies the members' logs, disks and counters. */
+    static void saveFiles(final Path directory) {
         Shell.tryRun("cp", "-r", "--sparse=always", Deployment.ROOT + "/.", directory.toString());
+    }
+
+    static void saveHistory(final History history, final Path directory) {
         try {
             history.write(directory.resolve("history"));
         } catch (final IOException failed) {

@@ -3,23 +3,29 @@ package io.fencegate.verification.network;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.checker.Properties;
+import io.fencegate.verification.checker.fact.Calls;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.checker.fact.Scene;
+import io.fencegate.verification.checker.grant.Forgery;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.JournalComparison;
 import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.host.Member;
+import io.fencegate.verification.network.log.LogWorkload;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Judges a finished run by its history and the journals of its stopped gateway members. Not thread-safe. */
 public final class FinalCheck {
     private static final List<Property> REQUIRED =
             List.of(Property.S1, Property.S2, Property.S3, Property.S4, Property.S5, Property.S6, Property.REFUSAL);
+    private static final List<Property> OF_LOGS = List.of(Property.S7, Property.S8, Property.S9);
 
     private final List<String> violations;
     private final ResultLine summary;
@@ -30,13 +36,25 @@ public final class FinalCheck {
         this.summary = summary;
     }
 
-    /** Runs the checkers. A property for which nothing was checked is a violation if the history includes a journal. */
-    void history(final History history, final boolean hasJournal) {
+    /**
+     * Runs the checkers.
+     *
+     * @param history the calls of all clients
+     * @param sealed the part of it for which S6 can be checked, if the history itself is not sealed; otherwise null
+     * @param isComplete whether it includes a journal; a property for which nothing was checked is then a violation
+     */
+    void history(final History history, final History sealed, final boolean isComplete) {
         final Findings findings = Properties.check(history);
+        if (sealed != null) {
+            Calls.tell(sealed, List.of(new Forgery(Scene.of(sealed), findings)));
+        }
         findings.violations().forEach(violation -> violations.add(violation.toString()));
-        REQUIRED.forEach(property -> summary.with("checked" + property, findings.checkedCount(property)));
-        if (hasJournal) {
-            unchecked(findings).forEach(property -> violations.add("nothing was checked for " + property));
+        for (final Property property :
+                Stream.concat(REQUIRED.stream(), OF_LOGS.stream()).toList()) {
+            summary.with("checked" + property, findings.checkedCount(property));
+            if (isComplete && findings.checkedCount(property) == 0) {
+                violations.add("nothing was checked for " + property);
+            }
         }
     }
 
@@ -52,7 +70,7 @@ public final class FinalCheck {
         final Map<String, JournalHash> digests = new TreeMap<>();
         ComparisonResult worst = null;
         for (final Member member : members) {
-            final ComparisonResult result = JournalComparison.of(member.journal(), ledgers);
+            final ComparisonResult result = JournalComparison.of(member.journal(), ledgers, LogWorkload.LOGS);
             if (!result.isKept()) {
                 violations.add(member + ": " + result.first());
             }

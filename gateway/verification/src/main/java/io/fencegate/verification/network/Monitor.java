@@ -9,10 +9,12 @@ import io.fencegate.verification.network.host.Deployment;
 import io.fencegate.verification.network.host.Service;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Waits on a running deployment, supervising its members and watching its clients meanwhile. Not thread-safe. */
 final class Monitor {
@@ -27,6 +29,7 @@ final class Monitor {
         this.deployment = deployment;
         this.clients = clients;
         deployment.members().forEach(supervisor::add);
+        supervisor.add(deployment.proxy());
         supervisor.whileWaiting(clients::check);
     }
 
@@ -58,6 +61,15 @@ final class Monitor {
         final Set<Operation> acknowledged = clients.progress().delaysNs().keySet();
         if (!acknowledged.isEmpty()) {
             throw new CommandException(ExitCode.VIOLATION, "acknowledged without a majority: " + acknowledged);
+        }
+    }
+
+    /** Waits until a list of what has yet to happen is empty. */
+    void awaitEach(final Supplier<List<?>> outstanding) {
+        try {
+            await("the workload", () -> outstanding.get().isEmpty());
+        } catch (final CommandException failed) {
+            throw new CommandException(ExitCode.VIOLATION, failed.getMessage() + "; still no " + outstanding.get());
         }
     }
 

@@ -3,18 +3,27 @@ package io.fencegate.verification.network;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Settings;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.network.host.Clock;
 import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Disk;
+import io.fencegate.verification.network.host.Installation;
 import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.network.host.Tunnels;
+import io.fencegate.verification.network.log.LogWorkload;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,8 +33,8 @@ import picocli.CommandLine.Option;
         description = {
             "Test the sequencer and the replicated gateway on a faulty network.",
             "Runs both clusters in private network namespaces and injects one fault after another while clients"
-                    + " acquire, write and read. Checks the history and every member's journal. Needs root, nftables,"
-                    + " iproute2 and faketime."
+                    + " acquire, write, read, take logs over and trim them, directly and through a proxy. Checks the"
+                    + " history and every member's journal. Needs root, nftables, iproute2 and faketime."
         },
         footer = {
             "",
@@ -67,7 +76,22 @@ public final class NetworkCommand extends IsolatedCommand {
             description = "Save the history, logs and disks in this new directory.")
     private Path keep;
 
-    @Option(names = "--short-run", hidden = true, description = "Tune the members' JVMs for start-up.")
+    @Option(
+            names = "--disk",
+            paramLabel = "DIR",
+            description = "Give each member an ext4 image in this directory, so that syncs reach a real disk;"
+                    + " default: a tmpfs.")
+    private Path disk;
+
+    @Option(names = "--wireguard", description = "Send all traffic through tunnels of wireguard-go.")
+    private boolean hasTunnels;
+
+    @Option(
+            names = "--quick-jvm",
+            description = "Tune the servers' JVMs for start-up, which shortens a run; default: the shipped settings.")
+    private boolean isQuickJvm;
+
+    @Option(names = "--short-run", hidden = true, description = "As --quick-jvm, on the checkout's own jars.")
     private boolean isShortRun;
 
     /**
@@ -80,10 +104,17 @@ public final class NetworkCommand extends IsolatedCommand {
     }
 
     /** Returns why the faults cannot be injected on this machine, or null if they can. */
-    static String obstacle(final List<Fault> faults) {
-        return stepsClocks(faults) && Clock.library().isEmpty()
-                ? "clock steps need the package faketime"
-                : Network.obstacle();
+    static String obstacle(final List<Fault> faults, final boolean needsTunnels, final boolean needsImages) {
+        return Stream.of(
+                        stepsClocks(faults) && Clock.library().isEmpty()
+                                ? "clock steps need the package faketime"
+                                : null,
+                        Network.obstacle(),
+                        needsTunnels ? Tunnels.obstacle() : null,
+                        needsImages ? Disk.imageObstacle() : null)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     @Override
@@ -105,17 +136,53 @@ public final class NetworkCommand extends IsolatedCommand {
                             fault.kind().description())));
             return ExitCode.DONE.code();
         }
-        return isolate(() -> obstacle(faults), keep, seed -> run(faults, seed));
+        final String disks = describeDisks();
+        return isolate(() -> obstacle(faults, hasTunnels, disk != null), keep, seed -> run(faults, disks, seed));
     }
 
-    private ExitCode run(final List<Fault> faults, final long seed) {
+    private String describeDisks() {
+        if (disk == null) {
+            return "tmpfs";
+        }
+        if (!Files.isDirectory(disk) || !Files.isWritable(disk)) {
+            throw new CommandException(ExitCode.USAGE, "not a writable directory: --disk " + disk);
+        }
+        final String type = Shell.output("findmnt", "-nf", "-d", "backward", "-o", "FSTYPE", "--target=" + disk);
+        if (type.endsWith("tmpfs") || type.equals("ramfs")) {
+            throw new CommandException(
+                    ExitCode.USAGE, "syncs cost nothing on " + type + ": --disk " + disk + "; choose one on a disk");
+        }
+        return "ext4-image-on-" + type;
+    }
+
+    private String describeJvms() {
+        final boolean isChanged =
+                !System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "").isBlank();
+        return isChanged ? "custom" : isQuickJvm || isShortRun ? "quick" : "shipped";
+    }
+
+    private ExitCode run(final List<Fault> faults, final String disks, final long seed) {
         final Random random = new Random(seed);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);
         terminal()
                 .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed="
                         + seed + " ...");
-        final Deployment deployment = new Deployment(members, stepsClocks(plan), settings, isShortRun);
-        final ResultLine summary = new ResultLine().with("members", members).with("seed", seed);
+        final Installation.Kind kind = isShortRun
+                ? Installation.Kind.QUICK_LINKED
+                : isQuickJvm ? Installation.Kind.QUICK : Installation.Kind.AS_SHIPPED;
+        final Map<String, String> all = new LinkedHashMap<>();
+        all.put(Settings.FENCES_CAPACITY.name(), Integer.toString(LogWorkload.FENCES));
+        all.putAll(settings);
+        final Path images = disk == null ? null : disk.toAbsolutePath();
+        final Deployment deployment =
+                new Deployment(members, new Deployment.Platform(stepsClocks(plan), hasTunnels, images, kind), all);
+        final ResultLine summary = new ResultLine()
+                .with("members", members)
+                .with("seed", seed)
+                .with("disk", disks)
+                .with("jvm", describeJvms())
+                .with("profile", System.getenv().getOrDefault("FENCEGATE_PROFILE", "laptop"))
+                .with("network", hasTunnels ? "wireguard" : "plain");
         final List<String> violations = new NetworkRun(terminal(), deployment).run(plan, random, summary, keep);
         print(summary);
         violations.forEach(terminal()::printError);

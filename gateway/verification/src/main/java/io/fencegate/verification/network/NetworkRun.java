@@ -6,15 +6,18 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
+import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.client.Clients;
 import io.fencegate.verification.network.client.Operation;
 import io.fencegate.verification.network.host.Deployment;
 import io.fencegate.verification.network.host.Member;
 import io.fencegate.verification.network.host.Service;
+import io.fencegate.verification.network.log.LogWorkload;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 /** Injects faults one after another into one deployment under load, and judges the result. Not thread-safe. */
 final class NetworkRun {
     private final Clients clients = new Clients();
+    private final LogWorkload logs = new LogWorkload(clients);
     private final List<String> violations = new ArrayList<>();
     private final Map<String, JournalHash> destroyedJournals = new LinkedHashMap<>();
     private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
@@ -57,30 +61,43 @@ final class NetworkRun {
         List<WriteLedger> ledgers = List.of();
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             try {
-                deployment.members().forEach(member -> member.server().start());
-                monitor.awaitCaughtUp();
-                clients.start(deployment.clientConfig(driver.aeronDirectoryName()));
-                monitor.awaitHealthy();
+                start(deployment.clientConfig(driver.aeronDirectoryName()), new Random(random.nextLong()));
                 for (final Fault fault : faults) {
                     step = "fault " + (completed + 1) + "/" + faults.size() + " " + fault;
                     inject(step, fault, new Random(random.nextLong()));
                     completed++;
                 }
                 step = "shutdown";
+                monitor.awaitEach(logs::stalled);
+                monitor.awaitEach(logs::missing);
                 ledgers = clients.stop();
+                deployment.network().check(summary);
                 stopGateways();
                 isComplete = true;
             } catch (final CommandException failed) {
                 violations.add(step + ": " + failed.getMessage());
                 deployment.describe().forEach(terminal::printNotice);
                 Evidence.dumpThreads(deployment);
-                deployment.members().forEach(member -> member.server().kill());
+                deployment.members().forEach(Member::kill);
                 clients.stop();
             }
         }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         judge(isComplete, ledgers, summary, keep);
         return violations;
+    }
+
+    private void start(final ClientConfig config, final Random random) {
+        final long fromNs = System.nanoTime();
+        deployment.members().forEach(member -> member.server().start());
+        deployment.proxy().server().start();
+        monitor.awaitCaughtUp();
+        monitor.await("the proxy to be ready", deployment.proxy()::isReady);
+        clients.start(config);
+        monitor.awaitService();
+        logs.start(config, Deployment.PROXY_PORT, random);
+        monitor.awaitHealthy();
+        terminal.printNotice("started: tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
 
     private void inject(final String step, final Fault fault, final Random random) {
@@ -96,10 +113,15 @@ final class NetworkRun {
         final Map<Operation, Long> failover = new EnumMap<>(Operation.class);
         clients.recorder().fault(fault.toString());
         fault.kind().inject(new Injection(deployment, clients, monitor, random, fault.service(), target, failover));
+        final long removedNs = System.nanoTime();
         monitor.awaitHealthy();
+        // Progress counts from the end of the previous fault, so this rarely waits, and the next check covers this one.
+        monitor.awaitEach(logs::stalled);
+        logs.mark();
         final ResultLine line = new ResultLine()
                 .with("member", target.toString())
-                .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+                .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs))
+                .with("recoveryMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - removedNs));
         if (fault.hitsLeader() && !failover.isEmpty()) {
             final long resumedMs = TimeUnit.NANOSECONDS.toMillis(
                     failover.get(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE));
@@ -115,6 +137,7 @@ final class NetworkRun {
     /** Followers stop first, so that no election adds to some of the journals only. */
     private void stopGateways() {
         clients.check();
+        deployment.proxy().stop();
         monitor.sleep(1_000);
         monitor.awaitCaughtUp();
         final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();
@@ -128,15 +151,27 @@ final class NetworkRun {
     private void judge(
             final boolean isComplete, final List<WriteLedger> ledgers, final ResultLine summary, final Path keep) {
         final List<Member> gateways = deployment.members(Service.GATEWAY);
+        final Path journal = isComplete ? gateways.get(0).journal() : null;
+        final long fromNs = System.nanoTime();
         if (keep != null) {
-            Evidence.save(clients.history(null), keep);
+            Evidence.saveFiles(keep);
+        }
+        // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves that resource
+        // out.
+        final History sealed = clients.history(journal, resource -> !resource.equals(LogWorkload.SHARED));
+        final History history = isComplete ? logs.history(journal) : sealed;
+        if (keep != null) {
+            Evidence.saveHistory(history, keep);
         }
         final FinalCheck check = new FinalCheck(violations, summary);
-        check.history(clients.history(isComplete ? gateways.get(0).journal() : null), isComplete);
+        check.history(history, isComplete ? sealed : null, isComplete);
         if (isComplete) {
             check.journals(gateways, ledgers);
-            check.destroyedJournals(destroyedJournals, gateways.get(0).journal());
+            check.destroyedJournals(destroyedJournals, journal);
+            violations.addAll(logs.compare(journal, ledgers, summary));
         }
+        summary.with("events", history.events().size())
+                .with("checkSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         failoversMs.forEach((service, times) -> {
             final String name = service == Service.GATEWAY ? "writesResume" : "leasesResume";
             Collections.sort(times);

@@ -16,20 +16,28 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.client.Clients;
 import io.fencegate.verification.network.client.HistoryRecorder;
-import io.fencegate.verification.proxies.Coverage.Case;
+import io.fencegate.verification.network.log.Coverage;
+import io.fencegate.verification.network.log.Coverage.Case;
+import io.fencegate.verification.network.log.RemoteHistory;
+import io.fencegate.verification.network.log.RemoteHolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Injects faults into the proxies of remote and Java holders, and checks their history. Not thread-safe. */
 final class ProxiesRun {
+    /** The cases that every run must include. */
+    static final Set<Case> CASES = EnumSet.range(Case.TAKE_OVER, Case.TRIMMED_READ);
+
+    private static final int PROXIES = 2;
+    private static final long REST_MS = 3;
     private static final int RESOURCES = 2;
-    private static final int REMOTE_PER_RESOURCE = 2;
     private static final int GATEWAY_PORT = 13200;
     private static final int EXTRA_FAULTS_MAX = 20;
     private static final long FAILOVER_MS = 4_000;
@@ -52,8 +60,6 @@ final class ProxiesRun {
     private final RemoteHistory remote = new RemoteHistory(javaClients.recorder());
     private final Coverage coverage = new Coverage();
     private final List<RemoteHolder> holders = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
-    private final AtomicReference<String> failure = new AtomicReference<>();
     private final Terminal terminal;
     private final Product product;
     private final Random random;
@@ -77,11 +83,10 @@ final class ProxiesRun {
         this.random = random;
         final Map<String, String> settings = Map.of("gateway.warmup", "0", "journal.segment.length", "4m");
         gateway = new Gateway(product, new Gateway.Layout("gateway", 0, members, GATEWAY_PORT, true, settings));
-        proxies = IntStream.range(0, RemoteHolder.PROXIES)
+        proxies = IntStream.range(0, PROXIES)
                 .mapToObj(index -> new ProxyProcess(product, index, gateway.channel()))
                 .toList();
         product.supervisor().whileWaiting(javaClients::check);
-        product.supervisor().whileWaiting(this::checkHolders);
     }
 
     /** Runs the test and adds its counts to a summary. It throws a VIOLATION, after which the servers may still run. */
@@ -95,7 +100,7 @@ final class ProxiesRun {
                 .withSequencer("0=" + Product.SEQUENCER)
                 .withGateway(gateway.channel()));
         for (int i = 0; i < faults; i++) {
-            final long takeOvers = coverage.count(Case.TAKE_OVER) + RESOURCES * REMOTE_PER_RESOURCE;
+            final long takeOvers = coverage.count(Case.TAKE_OVER) + holders.size();
             product.await("further take-overs", () -> coverage.count(Case.TAKE_OVER) >= takeOvers);
             final Fault fault = Fault.values()[i % Fault.values().length];
             terminal.printNotice("fault " + (i + 1) + "/" + faults + ": " + fault);
@@ -105,31 +110,24 @@ final class ProxiesRun {
         for (int i = 0; i < EXTRA_FAULTS_MAX && coverage.count(Case.FAILOVER) == 0; i++) {
             inject(Fault.PAUSE);
         }
-        product.await("each of " + coverage.missing(), () -> coverage.missing().isEmpty());
-        holders.forEach(RemoteHolder::stop);
+        product.await(
+                "each of " + coverage.missing(CASES),
+                () -> coverage.missing(CASES).isEmpty());
         javaClients.stop();
-        product.await("the remote clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
-        checkHolders();
+        javaClients.check();
         proxies.forEach(proxy -> proxy.stop(true));
         gateway.stop(gateway.nodes(), true);
         check(summary);
     }
 
     private void startClients(final ClientConfig config) {
+        final RemoteHolder.Route route = new RemoteHolder.Route(
+                IntStream.range(0, PROXIES).mapToObj(ProxyProcess::portOf).toList(), REST_MS);
         new PartitionModel(0).names("shared-").limit(RESOURCES).forEach(resource -> {
             javaClients.startContender(config, resource);
-            for (int i = 0; i < REMOTE_PER_RESOURCE; i++) {
-                final RemoteHistory.Client client = new RemoteHistory.Client("remote" + holders.size(), resource);
-                final RemoteHolder holder = new RemoteHolder(client, remote, coverage, new Random(random.nextLong()));
-                final Thread thread = new Thread(holder, client.actor());
-                thread.setUncaughtExceptionHandler(
-                        (source, thrown) -> failure.compareAndSet(null, client + " failed: " + thrown));
-                thread.setDaemon(true);
-                holders.add(holder);
-                threads.add(thread);
-                thread.start();
-            }
+            holders.addAll(RemoteHolder.pair(resource, remote, coverage, random, route));
         });
+        holders.forEach(holder -> holder.start(javaClients));
     }
 
     /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
@@ -176,12 +174,6 @@ final class ProxiesRun {
         product.supervisor().start(proxies.stream().map(ProxyProcess::process).toList());
     }
 
-    private void checkHolders() {
-        if (failure.get() != null) {
-            throw Product.violation(failure.get());
-        }
-    }
-
     private void check(final ResultLine summary) {
         // A follower may have been stopped before it applied the last records.
         final List<Event> journal = gateway.nodes().stream()
@@ -189,7 +181,8 @@ final class ProxiesRun {
                         .events())
                 .reduce((one, other) -> one.size() > other.size() ? one : other)
                 .orElseThrow();
-        final History history = remote.merge(javaClients.history(null).events(), journal);
+        final History history =
+                remote.merge(javaClients.history(null, name -> true).events(), journal);
         try {
             history.write(product.root().resolve("history.txt"));
         } catch (final IOException failed) {
@@ -199,7 +192,7 @@ final class ProxiesRun {
         if (!findings.violations().isEmpty()) {
             throw Product.violation(findings.violations().get(0).toString());
         }
-        List.of(Case.values()).forEach(each -> summary.with(each.toString(), coverage.count(each)));
+        CASES.forEach(each -> summary.with(each.toString(), coverage.count(each)));
         for (final Property property : REQUIRED) {
             if (findings.checkedCount(property) == 0) {
                 throw Product.violation("nothing was checked for " + property);

@@ -29,6 +29,7 @@ public record ChaosRun(int exitCode, String out, String err) {
     public Map<String, Integer> summary() {
         return Arrays.stream(out.strip().split(" "))
                 .map(pair -> pair.split("="))
+                .filter(pair -> pair[1].matches("-?\\d+"))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> Integer.parseInt(pair[1])));
     }
 }

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.harness.ChaosRun;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The choice of faults for {@code chaos network}. */
 class FaultTest {
@@ -28,6 +30,14 @@ class FaultTest {
         assertEquals(
                 "[kill/sequencer/leader, kill/gateway/leader, split/gateway/leader]",
                 Fault.matching(List.of("split/gateway", "kill/leader")).toString());
+    }
+
+    @Test
+    void aMissingDiskDirectoryIsAUsageError(@TempDir final Path directory) {
+        final ChaosRun run = ChaosRun.of("chaos", "network", "--disk=" + directory.resolve("missing"));
+
+        assertEquals(2, run.exitCode());
+        assertTrue(run.err().contains("not a writable directory: --disk"), run::toString);
     }
 
     @Test

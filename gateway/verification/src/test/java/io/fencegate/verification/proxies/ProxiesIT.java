@@ -8,6 +8,7 @@ import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.network.log.Coverage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +28,7 @@ class ProxiesIT {
                 : ChaosRun.of("chaos", "proxies", "--seed", "1");
 
         assertEquals(0, run.exitCode(), run::toString);
-        for (final Coverage.Case each : Coverage.Case.values()) {
+        for (final Coverage.Case each : ProxiesRun.CASES) {
             assertTrue(run.summary().get(each.toString()) > 0, run::toString);
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Compares a journal with the ledgers of its writers: each acknowledged write is stored once, in order, at the reported
@@ -22,6 +23,7 @@ public final class JournalComparison {
     private final Map<String, Long> fences = new HashMap<>();
     private final List<WriteLedger> ledgers;
     private final boolean writesSurvive;
+    private final Set<String> shared;
     private final long[] sequences;
     private long records;
     private long floor;
@@ -31,7 +33,8 @@ public final class JournalComparison {
     private long fencesLost;
     private String first;
 
-    private JournalComparison(final List<WriteLedger> ledgers, final boolean writesSurvive) {
+    private JournalComparison(final List<WriteLedger> ledgers, final boolean writesSurvive, final Set<String> shared) {
+        this.shared = shared;
         this.ledgers = ledgers;
         this.writesSurvive = writesSurvive;
         sequences = new long[ledgers.size()];
@@ -50,12 +53,16 @@ public final class JournalComparison {
      * @return what it holds of what was told
      */
     public static ComparisonResult of(final Path journal, final Workload workload, final boolean writesSurvive) {
-        return new JournalComparison(workload.ledgers(), writesSurvive).read(journal);
+        return new JournalComparison(workload.ledgers(), writesSurvive, Set.of()).read(journal);
     }
 
-    /** Compares the journal of a stopped gateway with ledgers whose acknowledged writes must all have survived. */
-    public static ComparisonResult of(final Path journal, final List<WriteLedger> ledgers) {
-        return new JournalComparison(ledgers, true).read(journal);
+    /**
+     * Compares the journal of a stopped gateway with ledgers whose acknowledged writes must all have survived.
+     *
+     * @param shared the resources that also have holders without a ledger, whose records the caller checks
+     */
+    public static ComparisonResult of(final Path journal, final List<WriteLedger> ledgers, final Set<String> shared) {
+        return new JournalComparison(ledgers, true, shared).read(journal);
     }
 
     private ComparisonResult read(final Path journal) {
@@ -103,6 +110,9 @@ public final class JournalComparison {
     private void onWrite(final RecordView record) {
         final int index = indexByToken.getOrDefault(record.token(), -1);
         final WriteLedger ledger = index >= 0 ? ledgers.get(index) : null;
+        if (ledger == null && shared.contains(names.getOrDefault(record.handle(), ""))) {
+            return;
+        }
         if (ledger == null || !ledger.grant().resource().equals(names.get(record.handle()))) {
             altered++;
             violation("a write that nobody offered: " + describe(record));
@@ -127,7 +137,9 @@ public final class JournalComparison {
         if (word == WriteLedger.REFUSED) {
             return "a write that was told refused";
         }
-        if (ledger.payload().numberOf(record.bytes(), record.token()) != ledger.number(record.sequence())) {
+        final long number =
+                record.isDeletion() ? WriteLedger.DELETION : ledger.payload().numberOf(record.bytes(), record.token());
+        if (number != ledger.number(record.sequence())) {
             return "not the bytes that were sent";
         }
         // A duplicate of an older record is acknowledged without a position.

@@ -11,6 +11,8 @@ import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.collections.LongArrayList;
 
 /**
@@ -23,16 +25,21 @@ public final class WriteLedger implements WriteListener {
     /** Of one that is in doubt, or of which nothing was told: it may stand there, once. */
     static final long IN_DOUBT = -2;
 
+    /** Stands for the number of a payload where the write is a deletion. */
+    static final long DELETION = -1;
+
     private static final int TELL_LIMIT = 1_024;
     private static final int POSITION_BITS = 40;
     private static final long POSITION_MASK = (1L << POSITION_BITS) - 1;
 
     private final Payload payload;
     private final Grant grant;
-    private final FencedWriter writer;
     private final WriteObserver observer;
     private final LongArrayList numbers = new LongArrayList();
     private final LongArrayList words = new LongArrayList();
+    /** Null once it is closed, because a long run keeps thousands of ledgers. */
+    private FencedWriter writer;
+
     private long numberLast;
     private long acknowledged;
     private long inDoubt;
@@ -73,8 +80,21 @@ public final class WriteLedger implements WriteListener {
         final long sequence = writer.sequenceAcknowledged() + 1;
         final int length = payload.fill(grant.token(), numberLast + 1);
         onCalled(System.nanoTime(), sequence, length);
+        await(sequence, () -> writer.write(payload.buffer(), 0, length));
+    }
+
+    /** Deletes the resource, and returns whether that was acknowledged. Otherwise the writer is closed. */
+    public boolean delete() {
+        final long sequence = writer.sequenceAcknowledged() + 1;
+        note(sequence, DELETION);
+        observer.onDeletionCalled(System.nanoTime(), sequence);
+        await(sequence, writer::delete);
+        return !isOver;
+    }
+
+    private void await(final long sequence, final Supplier<Receipt> call) {
         try {
-            final Receipt receipt = writer.write(payload.buffer(), 0, length);
+            final Receipt receipt = call.get();
             onAccepted(receipt.sequence(), receipt.verdict(), receipt.generation(), receipt.position());
             return;
         } catch (final FencedException fenced) {
@@ -93,18 +113,22 @@ public final class WriteLedger implements WriteListener {
     /** Closes the writer. Writes without an outcome stay in doubt. */
     public void close() {
         isOver = true;
-        writer.close();
+        CloseHelper.close(writer);
+        writer = null;
     }
 
     private void onCalled(final long calledNs, final long sequence, final int length) {
-        numberLast++;
+        note(sequence, ++numberLast);
+        observer.onCalled(calledNs, sequence, payload.buffer(), length);
+    }
+
+    private void note(final long sequence, final long number) {
         while (numbers.size() < sequence) {
             numbers.addLong(0);
             words.addLong(IN_DOUBT);
         }
-        numbers.setLong((int) sequence - 1, numberLast);
+        numbers.setLong((int) sequence - 1, number);
         words.setLong((int) sequence - 1, IN_DOUBT);
-        observer.onCalled(calledNs, sequence, payload.buffer(), length);
     }
 
     /** Hears what there is to be told. @return work done */
@@ -115,7 +139,7 @@ public final class WriteLedger implements WriteListener {
         final int work = writer.poll(this, TELL_LIMIT);
         if (isOver) {
             // What it keeps for writes without an answer is needed by the next one.
-            writer.close();
+            close();
         }
         return work;
     }
@@ -191,7 +215,8 @@ public final class WriteLedger implements WriteListener {
         return payload;
     }
 
-    Grant grant() {
+    /** Returns the grant under which it writes. */
+    public Grant grant() {
         return grant;
     }
 

@@ -12,6 +12,9 @@ public interface WriteObserver extends WriteListener {
     /** Called for a write that was handed to the client at {@code calledNs}. The payload is borrowed. */
     default void onCalled(final long calledNs, final long sequence, final DirectBuffer payload, final int length) {}
 
+    /** Called for a deletion, whose outcome is reported like that of a write. */
+    default void onDeletionCalled(final long calledNs, final long sequence) {}
+
     @Override
     default void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {}
 

@@ -27,6 +27,10 @@ final class ClientLoops {
         isRunning = false;
     }
 
+    boolean isRunning() {
+        return isRunning;
+    }
+
     void bulk(final boolean isOn) {
         isBulkOn = isOn;
     }
@@ -93,8 +97,10 @@ final class ClientLoops {
     /** Grows the gateway's log quickly while {@link #bulk} asks for it. */
     void writeInBulk(final RecordedClient client) {
         final WriteLedger ledger = openForGood(client, "bulk", new Payload(BULK_PADDING));
+        int offered = 0;
         while (isRunning) {
-            ledger.offer(isBulkOn ? BULK_BATCH : 0);
+            // Without a first record, its fence could be reclaimed during a fault.
+            offered += ledger.offer(isBulkOn ? BULK_BATCH : offered == 0 ? 1 : 0);
             client.poll(PACE_MS);
         }
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** The client threads, which use the clusters throughout a run with the client's default timeouts. */
@@ -48,27 +49,36 @@ public final class Clients {
         start("java-" + resource, config, client -> loops.contend(client, resource, false));
     }
 
-    private void start(final String name, final ClientConfig addresses, final Consumer<RecordedClient> loop) {
+    /** Starts a thread with a client of its own. Its loop must return soon after {@link #isRunning} turns false. */
+    public void start(final String name, final ClientConfig addresses, final Consumer<RecordedClient> loop) {
         final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
-        final Thread thread = new Thread(
-                () -> {
-                    try (FencegateClient connected = FencegateClient.connect(config)) {
-                        final RecordedClient client = new RecordedClient(name, connected, recorder, progress);
-                        try {
-                            loop.accept(client);
-                        } finally {
-                            ledgers.addAll(client.ledgers());
-                        }
-                    }
-                },
-                "client-" + name);
+        start(name, () -> {
+            try (FencegateClient connected = FencegateClient.connect(config)) {
+                final RecordedClient client = new RecordedClient(name, connected, recorder, progress);
+                try {
+                    loop.accept(client);
+                } finally {
+                    ledgers.addAll(client.ledgers());
+                }
+            }
+        });
+    }
+
+    /** Starts a thread whose exception fails the run, and that {@link #stop} waits for. */
+    public void start(final String name, final Runnable loop) {
+        final Thread thread = new Thread(loop, "client-" + name);
         thread.setUncaughtExceptionHandler((source, thrown) -> failure.compareAndSet(
                 null,
                 source.getName() + " failed: " + thrown + " at "
-                        + Arrays.stream(thrown.getStackTrace()).limit(4).toList()));
+                        + Arrays.stream(thrown.getStackTrace()).limit(8).toList()));
         thread.setDaemon(true);
         threads.add(thread);
         thread.start();
+    }
+
+    /** Returns whether the clients have not been asked to stop. */
+    public boolean isRunning() {
+        return loops.isRunning();
     }
 
     /** Starts or ends a heavy load of writes. */
@@ -83,9 +93,9 @@ public final class Clients {
         }
     }
 
-    /** Returns the calls so far, followed by the contents of a journal unless that is null. */
-    public History history(final Path journal) {
-        return HistoryRecorder.history(events, Durability.DISK, journal, resource -> true);
+    /** Returns the calls so far, followed by some resources' records in a journal unless that is null. */
+    public History history(final Path journal, final Predicate<String> resources) {
+        return HistoryRecorder.history(events, Durability.DISK, journal, resources);
     }
 
     /** Returns the tracker of acknowledgements. */

@@ -3,10 +3,12 @@ package io.fencegate.verification.network.client;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
+import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
@@ -24,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client whose calls are recorded. A refusal or a timeout is an outcome; any other failure is thrown. Not thread-safe. */
-final class RecordedClient {
+public final class RecordedClient {
     private final List<WriteLedger> ledgers = new ArrayList<>();
     private final PayloadCrc crc = new PayloadCrc();
     private final String name;
@@ -41,7 +43,7 @@ final class RecordedClient {
     }
 
     /** Returns the grant, or null if there is none. */
-    Grant acquire(final String resource, final Duration ttl, final Duration wait) {
+    public Grant acquire(final String resource, final Duration ttl, final Duration wait) {
         final HistoryRecorder.Call call = recorder.call(event(EventKind.ACQUIRE_CALLED, resource));
         try {
             final Grant grant = client.acquire(resource, ttl, wait).grant();
@@ -58,7 +60,8 @@ final class RecordedClient {
         return null;
     }
 
-    void release(final Grant grant) {
+    /** Releases a lease. */
+    public void release(final Grant grant) {
         final HistoryRecorder.Call call =
                 recorder.call(event(EventKind.RELEASE_CALLED, grant.resource()).token(grant.token()));
         try {
@@ -72,25 +75,43 @@ final class RecordedClient {
     }
 
     /** Starts to open a grant that has no ledger yet. */
-    WriteLedger open(final Grant grant, final Payload payload) {
+    public WriteLedger open(final Grant grant, final Payload payload) {
         final WriterHistory history = new WriterHistory(recorder, progress, name, grant);
         final WriteLedger ledger = new WriteLedger(payload, grant, client.openAsync(grant), history);
         ledgers.add(ledger);
         return ledger;
     }
 
-    /** Opens a grant that is known to be fenced. The checkers report it if that succeeds. */
-    void openStale(final Grant grant) {
+    /** Opens a grant that is known to be fenced, and returns whether it was refused as such. The checkers judge a success. */
+    public boolean openStale(final Grant grant) {
+        try {
+            openOrThrow(grant).close();
+            return false;
+        } catch (final RefusedException | NotReachableException failed) {
+            return failed instanceof FencedException;
+        }
+    }
+
+    /** Opens a grant, and throws what the library throws. The caller records its writes. */
+    public FencedWriter openOrThrow(final Grant grant) {
         final WriterHistory history = new WriterHistory(recorder, progress, name, grant);
-        try (FencedWriter writer = client.open(grant)) {
+        try {
+            final FencedWriter writer = client.open(grant);
             history.onOpened(writer.opened());
-        } catch (final FencedException fenced) {
-            history.onOpenFailed(fenced.verdict().name(), fenced.fenceToken());
+            return writer;
         } catch (final RefusedException refused) {
-            history.onOpenFailed(refused.verdict().name(), 0);
+            history.onOpenFailed(
+                    refused.verdict().name(), refused instanceof FencedException fenced ? fenced.fenceToken() : 0);
+            throw refused;
         } catch (final NotReachableException unanswered) {
             history.onOpenFailed(Words.UNANSWERED, 0);
+            throw unanswered;
         }
+    }
+
+    /** Starts a standby, whose calls are not recorded. */
+    public PolledLog log(final String resource, final LogState state) {
+        return client.log(resource, state);
     }
 
     void read(final String resource) {
@@ -115,7 +136,7 @@ final class RecordedClient {
     }
 
     /** Runs the duty cycle of the client and of its newest writer for a while. */
-    void poll(final long durationMs) {
+    public void poll(final long durationMs) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
         final WriteLedger ledger = ledgers.isEmpty() ? null : ledgers.get(ledgers.size() - 1);
         do {

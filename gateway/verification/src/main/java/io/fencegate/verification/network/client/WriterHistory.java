@@ -59,6 +59,12 @@ final class WriterHistory implements WriteObserver {
     }
 
     @Override
+    public void onDeletionCalled(final long calledNs, final long sequence) {
+        inFlight.add(recorder.call(
+                event(calledNs, EventKind.WRITE_CALLED).sequence(sequence).crc(PayloadCrc.DELETION)));
+    }
+
+    @Override
     public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
         final long calledNs = inFlight.element().calledNs();
         recorder.add(end(sequence).word(verdict).record(generation, position));

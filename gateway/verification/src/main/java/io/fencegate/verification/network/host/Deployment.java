@@ -7,6 +7,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.RaftStatus;
 import io.fencegate.verification.harness.server.ServerCluster;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,30 +27,38 @@ public final class Deployment {
     /** Holds every file of a run, on a tmpfs that only the run can see. */
     public static final Path ROOT = Path.of("/run/fencegate");
 
+    /** The proxy's TCP port on the clients' loopback interface. */
+    public static final int PROXY_PORT = 7379;
+
     private final Map<Service, List<Member>> members = new EnumMap<>(Service.class);
     private final Map<Service, ServerCluster> clusters = new EnumMap<>(Service.class);
     private final List<Clock> clocks = new ArrayList<>();
     private final int size;
     private final Network network;
     private final Installation installation;
+    private final SupervisedServer proxy;
 
     /**
-     * Creates hosts and disks, but starts no member.
+     * What a deployment runs on.
+     *
+     * @param hasFakeClocks whether members run under libfaketime
+     * @param hasTunnels whether all traffic goes through WireGuard
+     * @param images the directory for the members' disk images, or null for tmpfs
+     * @param installation how the JVMs are tuned
+     */
+    public record Platform(boolean hasFakeClocks, boolean hasTunnels, Path images, Installation.Kind installation) {}
+
+    /**
+     * Creates hosts and disks, but starts no server.
      *
      * @param size the number of hosts
-     * @param hasFakeClocks whether members run under libfaketime
      * @param settings further settings of all members, by name
-     * @param isShortRun whether the members' JVMs are tuned for start-up
      */
-    public Deployment(
-            final int size, final boolean hasFakeClocks, final Map<String, String> settings, final boolean isShortRun) {
+    public Deployment(final int size, final Platform platform, final Map<String, String> settings) {
         this.size = size;
         mountRoot();
-        network = new Network(size);
-        installation = new Installation(
-                ROOT.resolve("product"),
-                Installation.checkout(),
-                isShortRun ? Installation.Kind.QUICK_LINKED : Installation.Kind.AS_SHIPPED);
+        network = new Network(size, platform.hasTunnels());
+        installation = new Installation(ROOT.resolve("product"), Installation.checkout(), platform.installation());
         SealKeyFile.create(DataDirectory.sealKey(ROOT));
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));
@@ -57,9 +66,9 @@ public final class Deployment {
         for (final Service service : Service.values()) {
             final List<Member> all = new ArrayList<>();
             for (int host = 0; host < size; host++) {
-                final List<String> launcher =
-                        installation.command(hasFakeClocks ? clock(host).environment() : List.of(), List.of());
-                all.add(new Member(service, host, ROOT, launcher, options(service, settings)));
+                final List<String> launcher = installation.command(
+                        platform.hasFakeClocks() ? clock(host).environment() : List.of(), List.of());
+                all.add(new Member(service, host, ROOT, launcher, options(service, settings), platform.images()));
             }
             members.put(service, all);
             clusters.put(
@@ -70,6 +79,16 @@ public final class Deployment {
                             host -> all.get(host).server(),
                             host -> all.get(host).aeronDirectory()));
         }
+        final List<String> args = List.of(
+                "proxy",
+                "--dir=" + ROOT.resolve("proxy"),
+                "--listen=127.0.0.1:" + PROXY_PORT,
+                "--set=client.sequencer.endpoints=" + sequencerEndpoints(),
+                "--set=client.gateway.channel=" + gatewayChannels());
+        // Like a member, it has its own session, so that it does not share the clients' CPU time.
+        final List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(installation.command(List.of(), args));
+        proxy = new SupervisedServer("proxy", ROOT.resolve("log"), command, List.of());
     }
 
     /** Creates {@link #ROOT}, and shared memory that only the run can see. */
@@ -98,11 +117,22 @@ public final class Deployment {
     /** Returns the settings of a client that knows every member. */
     public ClientConfig clientConfig(final String aeronDirectory) {
         return ClientConfig.of(aeronDirectory)
-                .withSequencer(
-                        join(host -> host + "=" + Service.SEQUENCER.endpoint(host, 0)),
-                        "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
-                .withGateway(join(host -> "aeron:udp?endpoint=" + Service.GATEWAY.endpoint(host, 0) + "|control="
-                        + Service.GATEWAY.endpoint(host, 1)));
+                .withSequencer(sequencerEndpoints(), "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
+                .withGateway(gatewayChannels());
+    }
+
+    private String sequencerEndpoints() {
+        return join(host -> host + "=" + Service.SEQUENCER.endpoint(host, 0));
+    }
+
+    private String gatewayChannels() {
+        return join(host -> "aeron:udp?endpoint=" + Service.GATEWAY.endpoint(host, 0) + "|control="
+                + Service.GATEWAY.endpoint(host, 1));
+    }
+
+    /** Returns the proxy, which runs on the clients' host. */
+    public SupervisedServer proxy() {
+        return proxy;
     }
 
     /** Returns whether a cluster has one leader, and all members are ready, out of elections and committed up to a position. */

@@ -14,16 +14,51 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
-/** One server's data directory, a tmpfs of its own. Not thread-safe. */
+/** One server's data directory, a file system of its own: a tmpfs, or ext4 in an image file. Not thread-safe. */
 public final class Disk {
     private static final String SIZE = "size=4g";
 
     private final Path root;
+    private final boolean isImage;
 
-    /** Mounts an empty disk. */
+    /** Mounts an empty tmpfs. */
     public Disk(final Path root) {
+        this(root, null);
+    }
+
+    /**
+     * Mounts an empty disk.
+     *
+     * @param images the directory for an ext4 image, whose syncs reach that directory's device; or null for a tmpfs
+     */
+    Disk(final Path root, final Path images) {
         this.root = root;
-        Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", SIZE, "disk", root.toString());
+        isImage = images != null;
+        if (isImage) {
+            mountImage(images);
+        } else {
+            Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", SIZE, "disk", root.toString());
+        }
+    }
+
+    /** The image is deleted at once. Its space and its loop device are freed when the mount namespace ends. */
+    private void mountImage(final Path images) {
+        final String image = Shell.output("mktemp", "--tmpdir=" + images, "fencegate-XXXXXXXX.img");
+        try {
+            Shell.run("truncate", "--" + SIZE, image);
+            Shell.run("mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,lazy_journal_init=1", image);
+            // Discards keep the image sparse.
+            Shell.run("mount", "--mkdir", "-o", "loop,discard,noinit_itable", image, root.toString());
+        } finally {
+            Shell.run("rm", image);
+        }
+    }
+
+    /** Returns why images cannot be mounted here, or null if they can. */
+    public static String imageObstacle() {
+        return Files.isWritable(Path.of("/dev/loop-control")) && Shell.tryRun("mkfs.ext4", "-V")
+                ? null
+                : "disk images need /dev/loop-control and the package e2fsprogs";
     }
 
     /** Returns the mount point. */
@@ -31,16 +66,21 @@ public final class Disk {
         return root;
     }
 
-    /** Leaves no free space, by shrinking the file system to what is in use. */
+    /** Leaves no free space. */
     public void fill() {
         final File files = root.toFile();
-        if (files.getFreeSpace() == 0) {
+        if (files.getUsableSpace() == 0) {
             return;
         }
-        shrink(64 << 10);
+        if (isImage) {
+            // It takes what there is, without writing it, and then fails.
+            Shell.tryRun("fallocate", "--length", "4g", root.resolve("ballast").toString());
+        } else {
+            shrink(64 << 10);
+        }
         try (FileChannel rest =
                 FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            while (files.getFreeSpace() > 0) {
+            while (files.getUsableSpace() > 0) {
                 rest.write(ByteBuffer.allocate(4096));
             }
         } catch (final IOException expected) {
@@ -48,7 +88,7 @@ public final class Disk {
         }
     }
 
-    /** Leaves the given free space, by shrinking the file system. */
+    /** Leaves the given free space, by shrinking a tmpfs. */
     public void shrink(final long freeBytes) {
         final File files = root.toFile();
         // The remount fails if the server has written more in the meantime.
@@ -63,7 +103,9 @@ public final class Disk {
 
     /** Undoes {@link #fill} and {@link #shrink}. */
     public void free() {
-        Shell.run("mount", "-o", "remount," + SIZE, root.toString());
+        if (!isImage) {
+            Shell.run("mount", "-o", "remount," + SIZE, root.toString());
+        }
         IoUtil.delete(root.resolve("ballast").toFile(), false);
     }
 

@@ -21,14 +21,15 @@ public final class Member extends SupervisedServer {
             final int host,
             final Path root,
             final List<String> launcher,
-            final List<String> options) {
+            final List<String> options,
+            final Path images) {
         super(
                 service.toString() + host,
                 root.resolve("log"),
                 command(service, host, root, launcher, options),
                 service == Service.GATEWAY && host == 0 ? List.of("--floor", "0") : List.of());
         this.host = host;
-        disk = new Disk(root.resolve(toString()));
+        disk = new Disk(root.resolve(toString()), images);
         nodeDirectory = disk.root().resolve(service + "/node" + host);
         memory = memory(root, toString());
         Shell.run("mkdir", "-p", memory.toString());

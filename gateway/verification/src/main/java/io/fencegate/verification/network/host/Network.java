@@ -1,10 +1,13 @@
 package io.fencegate.verification.network.host;
 
+import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,20 +23,33 @@ public final class Network {
     private final Set<Integer> filtered = new HashSet<>();
     private final Set<Integer> throttled = new HashSet<>();
 
+    private final IntFunction<String> linkAddress;
+    private final Tunnels tunnels;
+
     /** Creates the hosts. */
     public Network(final int hosts) {
+        this(hosts, false);
+    }
+
+    /** Creates the hosts. With tunnels, {@link #address} is inside them, and faults hit the encrypted packets. */
+    Network(final int hosts, final boolean hasTunnels) {
+        linkAddress = hasTunnels ? Tunnels::underlayAddress : Network::address;
         run(CLIENTS, "ip link set lo up");
         run(CLIENTS, "ip link add name switch type bridge");
-        run(CLIENTS, "ip address add " + address(CLIENTS) + "/24 dev switch");
+        run(CLIENTS, "ip address add " + linkAddress.apply(CLIENTS) + "/24 dev switch");
         run(CLIENTS, "ip link set dev switch up");
         for (int host = 0; host < hosts; host++) {
             run(CLIENTS, "ip netns add host" + host);
             run(CLIENTS, "ip link add name port" + host + " type veth peer name eth0 netns host" + host);
             run(CLIENTS, "ip link set dev port" + host + " master switch up");
-            run(host, "ip address add " + address(host) + "/24 dev eth0");
+            run(host, "ip address add " + linkAddress.apply(host) + "/24 dev eth0");
             run(host, "ip link set dev eth0 up");
             run(host, "ip link set dev lo up");
         }
+        final List<Integer> all = IntStream.concat(IntStream.range(0, hosts), IntStream.of(CLIENTS))
+                .boxed()
+                .toList();
+        tunnels = hasTunnels ? new Tunnels(all) : null;
     }
 
     /** Returns why such a network cannot be made here, or null if it can. */
@@ -71,7 +87,7 @@ public final class Network {
 
     /** Drops a percentage of the packets in one direction. They are dropped on arrival, so senders get no error. */
     public void drop(final List<Integer> from, final List<Integer> to, final int percent) {
-        final String sources = from.stream().map(Network::address).collect(Collectors.joining(", "));
+        final String sources = from.stream().map(linkAddress::apply).collect(Collectors.joining(", "));
         final String share = percent == 100 ? "" : " numgen random mod 100 lt " + percent;
         for (final int host : to) {
             filtered.add(host);
@@ -100,8 +116,21 @@ public final class Network {
         throttled.clear();
     }
 
-    private static void run(final int host, final String command) {
-        Shell.run(Stream.concat(enter(host).stream(), Stream.of(command.split(" ")))
+    /** Adds the traffic of the tunnels, if there are any, to a summary, and checks it. */
+    public void check(final ResultLine summary) {
+        if (tunnels != null) {
+            tunnels.check(summary);
+        }
+    }
+
+    /** Returns the name of a host's link. */
+    static String link(final int host) {
+        return host == CLIENTS ? "switch" : "eth0";
+    }
+
+    /** Runs a command, whose words are separated by spaces, on a host, and returns its output. */
+    static String run(final int host, final String command) {
+        return Shell.output(Stream.concat(enter(host).stream(), Stream.of(command.split(" ")))
                 .toArray(String[]::new));
     }
 }

@@ -1,4 +1,4 @@
-package io.fencegate.verification.proxies;
+package io.fencegate.verification.network.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -99,6 +99,31 @@ class RemoteHistoryTest {
     void aTakeOverBeforeTheLastRecord() {
         history.onTakenOver(CLIENT, acquire(2, 0).token());
         assertViolates(Property.S8);
+    }
+
+    @Test
+    void aRecordThatIsSentAfterASuccessorsTakeOver() {
+        final Replies.Lock second = acquire(2, 2);
+        history.onRead(CLIENT, List.of(entry(0, "a"), entry(1, "b")));
+        history.onTakenOver(CLIENT, second.token());
+        append(first, 2, "IN_DOUBT", Event.NO_OFFSET, "c");
+        store(first, 3, "c");
+        assertViolates(Property.S8);
+    }
+
+    /** This keeps the check of a take-over from walking through all later records. */
+    @Test
+    void aRecordIsAppendedRightAfterItsCall() {
+        history.onTakenOver(CLIENT, first.token());
+        append(first, 2, "ACCEPTED", 2, "c");
+        store(first, 3, "c");
+
+        assertEquals(
+                List.of(EventKind.APPENDED, EventKind.APPENDED, EventKind.TAKEN_OVER, EventKind.APPENDED),
+                history.merge(List.of(), journal).events().stream()
+                        .map(Event::kind)
+                        .filter(kind -> kind == EventKind.APPENDED || kind == EventKind.TAKEN_OVER)
+                        .toList());
     }
 
     @Test

@@ -1,13 +1,14 @@
-package io.fencegate.verification.proxies;
+package io.fencegate.verification.network.log;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.benchmarks.proxy.RespConnection;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.verification.combined.system.Product;
-import io.fencegate.verification.combined.system.ProxyProcess;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
-import io.fencegate.verification.proxies.Coverage.Case;
+import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.network.log.Coverage.Case;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,68 +16,102 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
  * A remote client that takes one resource over again and again, and moves to the next proxy when it gets no reply. An
  * error that no fault explains ends it with an exception. It runs on a thread of its own, which another one controls.
  */
-final class RemoteHolder implements Runnable {
-    /** The number of proxies. */
-    static final int PROXIES = 2;
-
+public final class RemoteHolder {
     private static final int TIMEOUT_MS = 700;
     private static final int TTL_MS = 2_500;
     private static final int TTL_SHORT_MS = 300;
     private static final int WAIT_MS = 2_000;
     private static final int APPENDS_MAX = 40;
     private static final int APPENDS_PER_RENEWAL = 8;
-    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(3);
     private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
 
     private final RemoteHistory.Client client;
     private final RemoteHistory history;
     private final Coverage coverage;
     private final Random random;
+    private final List<Integer> ports;
+    private final long restNs;
+    private final Trims trims;
     private RespConnection connection;
     private int proxy;
     private long offsetUnread;
     private boolean isLastReadRemote = true;
     private int tenures;
-    private volatile boolean isRunning = true;
+    private BooleanSupplier isRunning;
     private volatile boolean isSteady;
     private volatile int steadyProxy = -1;
 
-    RemoteHolder(
+    /**
+     * How a holder reaches the proxies.
+     *
+     * @param ports their TCP ports on loopback
+     * @param restMs its pause after each append, and after each call without a reply
+     */
+    public record Route(List<Integer> ports, long restMs) {}
+
+    private RemoteHolder(
             final RemoteHistory.Client client,
             final RemoteHistory history,
             final Coverage coverage,
-            final Random random) {
+            final Random random,
+            final Route route,
+            final Trims trims) {
         this.client = client;
         this.history = history;
         this.coverage = coverage;
         this.random = random;
-        proxy = random.nextInt(PROXIES);
+        this.trims = trims;
+        ports = route.ports();
+        restNs = TimeUnit.MILLISECONDS.toNanos(route.restMs());
+        proxy = random.nextInt(ports.size());
+        trims.onRead(client.actor(), 0);
+    }
+
+    /** Creates the two holders of a resource. They trim only what both have read. */
+    public static List<RemoteHolder> pair(
+            final String resource,
+            final RemoteHistory history,
+            final Coverage coverage,
+            final Random random,
+            final Route route) {
+        final Trims trims = new Trims();
+        return Stream.of("remote0-", "remote1-")
+                .map(name -> new RemoteHistory.Client(name + resource, resource))
+                .map(client -> new RemoteHolder(client, history, coverage, new Random(random.nextLong()), route, trims))
+                .toList();
+    }
+
+    /** Runs it on a thread that ends when the clients are stopped. */
+    public void start(final Clients clients) {
+        clients.start(client.actor(), () -> run(clients));
+    }
+
+    Trims trims() {
+        return trims;
     }
 
     /** Sets whether it keeps a lock that it has and appends without a break, so that a fault hits an append. */
-    void keepAppending(final boolean isOn) {
+    public void keepAppending(final boolean isOn) {
         isSteady = isOn;
     }
 
     /** Returns the proxy through which it keeps appending, or -1. */
-    int steadyProxy() {
+    public int steadyProxy() {
         return steadyProxy;
     }
 
-    void stop() {
-        isRunning = false;
-    }
-
-    @Override
-    public void run() {
+    private void run(final Clients clients) {
+        isRunning = clients::isRunning;
         history.onStarted(client);
-        while (isRunning) {
+        while (isRunning.getAsBoolean()) {
             try {
                 hold();
             } catch (final IOException unanswered) {
@@ -106,6 +141,7 @@ final class RemoteHolder implements Runnable {
         if (pauses) {
             pause(lock);
         } else {
+            trim(lock);
             write(lock);
         }
     }
@@ -115,12 +151,13 @@ final class RemoteHolder implements Runnable {
             final List<Replies.Entry> records = Replies.entries(
                     repeat("FG.READ", client.resource(), offsetUnread, "COUNT", 1 + random.nextInt(200)));
             if (records.isEmpty()) {
-                throw Product.violation("a read from " + offsetUnread + " is empty below " + lock.nextOffset());
+                throw violation("a read from " + offsetUnread + " is empty below " + lock.nextOffset());
             }
             history.onRead(client, records);
             offsetUnread += records.size();
             isLastReadRemote = history.isRemote(records.get(records.size() - 1).token());
         }
+        trims.onRead(client.actor(), offsetUnread);
         history.onTakenOver(client, lock.token());
         coverage.add(Case.TAKE_OVER);
         if (!isLastReadRemote) {
@@ -128,17 +165,41 @@ final class RemoteHolder implements Runnable {
         }
     }
 
+    /** Checks that the last acknowledged trim has survived, and trims further, often inside a batch. */
+    private void trim(final Replies.Lock lock) throws IOException {
+        final long trimmed = trims.acknowledged();
+        if (trimmed > 0) {
+            try {
+                repeat("FG.READ", client.resource(), trimmed - 1, "COUNT", 1);
+                throw violation("a read from " + (trimmed - 1) + " succeeded after a trim before " + trimmed);
+            } catch (final RespConnection.ErrorReply refused) {
+                require(refused, Verdict.TRIMMED.name());
+                coverage.add(Case.TRIMMED_READ);
+            }
+        }
+        final long before = Math.min(trims.readByAll(), lock.nextOffset()) - random.nextInt(3);
+        if (before > trimmed) {
+            try {
+                repeat("FG.TRIM", lock.ticket(), before);
+                trims.onAcknowledged(lock.token(), before);
+                coverage.add(Case.TRIM);
+            } catch (final RespConnection.ErrorReply refused) {
+                require(refused, Verdict.STALE_TOKEN.name());
+            }
+        }
+    }
+
     private void write(final Replies.Lock lock) throws IOException {
         long offset = lock.nextOffset();
         final int appends = 1 + random.nextInt(APPENDS_MAX);
-        for (int i = 1; isRunning && (i <= appends || isSteady); i++) {
+        for (int i = 1; isRunning.getAsBoolean() && (i <= appends || isSteady); i++) {
             steadyProxy = isSteady ? proxy : -1;
-            final List<byte[]> batch = nextBatch();
+            final List<byte[]> batch = nextBatch(random);
             if (!append(lock, offset, batch) || i % APPENDS_PER_RENEWAL == 0 && !renew(lock)) {
                 break;
             }
             offset += batch.size();
-            LockSupport.parkNanos(REST_NS);
+            LockSupport.parkNanos(restNs);
         }
         steadyProxy = -1;
         try {
@@ -156,9 +217,9 @@ final class RemoteHolder implements Runnable {
             last = last();
         } while (last == null || last.token() < lock.token());
         if (renew(lock)) {
-            throw Product.violation("the lease " + lock.token() + " was renewed after " + last.token() + " wrote");
+            throw violation("the lease " + lock.token() + " was renewed after " + last.token() + " wrote");
         }
-        if (!append(lock, last.offset() + 1, nextBatch())) {
+        if (!append(lock, last.offset() + 1, nextBatch(random))) {
             coverage.add(Case.FENCED_AFTER_PAUSE);
         }
     }
@@ -177,7 +238,7 @@ final class RemoteHolder implements Runnable {
                 try {
                     replied = (Long) call(TIMEOUT_MS, command);
                 } catch (final IOException unanswered) {
-                    if (!isRunning) {
+                    if (!isRunning.getAsBoolean()) {
                         throw unanswered;
                     }
                 }
@@ -233,7 +294,7 @@ final class RemoteHolder implements Runnable {
 
     /** Calls one proxy after the other until there is a reply. It throws an IOException once it is stopped. */
     private Object repeat(final Object... command) throws IOException {
-        while (isRunning) {
+        while (isRunning.getAsBoolean()) {
             try {
                 return call(TIMEOUT_MS, command);
             } catch (final IOException unanswered) {
@@ -253,7 +314,7 @@ final class RemoteHolder implements Runnable {
                 throw reply;
             }
             moveOn();
-            LockSupport.parkNanos(REST_NS);
+            LockSupport.parkNanos(restNs);
             throw new IOException(failed);
         }
     }
@@ -267,7 +328,7 @@ final class RemoteHolder implements Runnable {
 
     private RespConnection connected() throws IOException {
         if (connection == null) {
-            connection = new RespConnection(ProxyProcess.portOf(proxy), TIMEOUT_MS);
+            connection = new RespConnection(ports.get(proxy), TIMEOUT_MS);
         }
         return connection;
     }
@@ -275,7 +336,11 @@ final class RemoteHolder implements Runnable {
     private void moveOn() {
         CloseHelper.quietClose(connection);
         connection = null;
-        proxy = (proxy + 1) % PROXIES;
+        proxy = (proxy + 1) % ports.size();
+    }
+
+    private static CommandException violation(final String message) {
+        return new CommandException(ExitCode.VIOLATION, message);
     }
 
     private static void require(final RespConnection.ErrorReply refused, final String verdict) {
@@ -285,7 +350,7 @@ final class RemoteHolder implements Runnable {
     }
 
     /** Returns one to three records of random bytes, which now and then need several messages to the gateway. */
-    private List<byte[]> nextBatch() {
+    static List<byte[]> nextBatch(final Random random) {
         final List<byte[]> batch = new ArrayList<>();
         final int lengthMax = random.nextInt(50) == 0 ? 60_000 : 100;
         for (int left = 1 + random.nextInt(3); left > 0; left--) {

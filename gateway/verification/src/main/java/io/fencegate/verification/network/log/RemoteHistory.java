@@ -1,4 +1,4 @@
-package io.fencegate.verification.proxies;
+package io.fencegate.verification.network.log;
 
 import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -22,13 +22,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the calls of remote clients, each when it has ended. A reply names a record by its offset, and the checkers by
+ * Records the calls of remote clients, and the appends of a {@link LedgerHolder}, each when it has ended. A reply names a record by its offset, and the checkers by
  * its position, so the final journal translates one into the other. Thread-safe.
  */
-final class RemoteHistory {
+public final class RemoteHistory {
     private final Queue<EventBuilder> events = new ConcurrentLinkedQueue<>();
     private final Set<Long> tokens = ConcurrentHashMap.newKeySet();
     private final AtomicLong ops = new AtomicLong();
@@ -40,10 +41,17 @@ final class RemoteHistory {
      * @param actor its name
      * @param resource the only resource that it uses
      */
-    record Client(String actor, String resource) {}
+    public record Client(String actor, String resource) {}
+
+    /** Identifies a write in its call and in the journal. */
+    record Write(String resource, long token, long sequence, int crc) {
+        Write(final Event event) {
+            this(event.resource(), event.token(), event.sequence(), event.crc());
+        }
+    }
 
     /** Creates an empty history with the time of the Java clients' recorder. */
-    RemoteHistory(final HistoryRecorder clock) {
+    public RemoteHistory(final HistoryRecorder clock) {
         this.clock = clock;
     }
 
@@ -124,24 +132,23 @@ final class RemoteHistory {
     }
 
     /**
-     * Returns the whole history, once the clients have stopped. It begins with every record that was ever appended, so a
-     * take-over is also checked against the records that came after it.
+     * Returns the whole history, once the clients have stopped.
      *
      * @param others the events of the Java clients
      * @param journal the events of the final journal
      */
-    History merge(final List<Event> others, final List<Event> journal) {
+    public History merge(final List<Event> others, final List<Event> journal) {
         final Map<String, List<Event>> logs = new HashMap<>();
-        final List<Event> all = new ArrayList<>();
         for (final Event record : journal) {
             if (record.kind() == EventKind.JOURNALED_WRITE) {
                 logs.computeIfAbsent(record.resource(), name -> new ArrayList<>())
                         .add(record);
-                all.add(copy(record, 0, EventKind.APPENDED));
             }
         }
-        all.addAll(others);
-        events.forEach(event -> all.add(locate(event, logs)));
+        final List<Event> calls = new ArrayList<>(others);
+        events.forEach(event -> calls.add(locate(event, logs)));
+        final List<Event> all = appended(calls, journal);
+        all.addAll(calls);
         // Not sealed, which leaves out S6: an acquire whose reply was lost may raise a fence that nobody knows of.
         final History history = new History(new HistoryHeader(Durability.PROCESS, false, Transport.STREAM));
         HistoryRecorder.history(all, Durability.PROCESS, null, name -> true)
@@ -150,6 +157,37 @@ final class RemoteHistory {
         final long endNs = all.stream().mapToLong(Event::atNs).max().orElse(0);
         journal.forEach(event -> history.add(copy(event, endNs, event.kind())));
         return history;
+    }
+
+    /**
+     * Dates each record to the earliest time at which it can have been appended: after its call, and after the record
+     * before it. With all records at the start, the check of each take-over would walk back through all later ones.
+     */
+    private static List<Event> appended(final List<Event> calls, final List<Event> journal) {
+        final Map<Write, Long> calledNs = new HashMap<>();
+        for (final Event call : calls) {
+            if (call.kind() == EventKind.WRITE_CALLED) {
+                calledNs.merge(new Write(call), call.atNs(), Math::min);
+            }
+        }
+        final List<Event> appended = new ArrayList<>();
+        long atNs = 0;
+        for (final Event record : journal) {
+            if (record.kind() == EventKind.JOURNALED_WRITE) {
+                atNs = Math.max(atNs, calledNs.getOrDefault(new Write(record), 0L));
+                appended.add(copy(record, atNs, EventKind.APPENDED));
+            }
+        }
+        return appended;
+    }
+
+    /** Returns the writes that were sent, whatever their outcome. */
+    Set<Write> sent() {
+        return events.stream()
+                .map(EventBuilder::build)
+                .filter(event -> event.kind() == EventKind.WRITE_CALLED)
+                .map(Write::new)
+                .collect(Collectors.toSet());
     }
 
     /** A reply that names an offset without a record keeps position 0, which the checkers report. */
