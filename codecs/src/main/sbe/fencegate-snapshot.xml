@@ -166,6 +166,20 @@
         <data name="label" id="3" type="nameEncoding" description="May be empty"/>
     </sbe:message>
 
+    <sbe:message name="SnapshotRegistry" id="27" description="The registry of journals; from feature level 4">
+        <field name="revision" id="1" type="int64" description="Number of changes"/>
+        <field name="hasGaps" id="2" type="uint8" description="1 if a partition without an entry may have had a journal, else 0"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotJournal" id="28" description="An entry of the SnapshotRegistry">
+        <field name="journalId" id="1" type="int64" description="The ID that is stored in the journal"/>
+        <field name="floor" id="2" type="int64" description="The highest token floor that an operator has given it; else 0"/>
+        <field name="members" id="3" type="int64" description="A digest of the member addresses; 0 for a single gateway"/>
+        <field name="partitionIndex" id="4" type="uint16" description="From 0"/>
+        <field name="partitionCount" id="5" type="uint16" description="1 to 1,024"/>
+        <data name="location" id="6" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, if they were ever changed">
         <field name="revision" id="1" type="int64" description="Number of changes"/>
         <field name="lastClientId" id="2" type="int64" description="Of the latest change"/>

@@ -560,6 +560,24 @@
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
     </sbe:message>
 
+    <sbe:message name="ChangeJournals" id="56" description="Registers or forgets the journal of a partition; from feature level 4, with version 2 in its header">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="journalId" id="3" type="int64" description="The ID that is stored in the journal"/>
+        <field name="floor" id="4" type="int64" description="The highest token floor that an operator has given it; else 0"/>
+        <field name="members" id="5" type="int64" description="A digest of the member addresses; 0 for a single gateway"/>
+        <field name="partitionIndex" id="6" type="uint16" description="From 0"/>
+        <field name="partitionCount" id="7" type="uint16" description="1 to 1,024"/>
+        <field name="action" id="8" type="uint8" description="A value of RegistryAction"/>
+        <data name="location" id="9" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
+    </sbe:message>
+
+    <sbe:message name="DescribeJournals" id="57" description="Requests a page of the registered journals; from feature level 4, with version 2 in its header">
+        <field name="clientId" id="1" type="int64" description="The operator's client"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="from" id="3" type="int32" description="Index of the first entry, from 0"/>
+    </sbe:message>
+
     <!-- sequencer to client -->
 
     <sbe:message name="Granted" id="60" description="The lease was granted">
@@ -721,6 +739,23 @@
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="revision" id="3" type="int64" description="Number of changes; 0 for the initial limits"/>
         <field name="values" id="4" type="limitValues" description="The current value of every limit"/>
+    </sbe:message>
+
+    <sbe:message name="Journals" id="83" description="A page of the registered journals, or the outcome of a change with the entry that decided it">
+        <field name="requestId" id="1" type="int64" description="Of the ChangeJournals or DescribeJournals"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="revision" id="3" type="int64" description="Number of changes; pages are consistent only if they have the same revision"/>
+        <field name="outcome" id="4" type="uint8" description="A value of RegistryOutcome"/>
+        <field name="complete" id="5" type="uint8" description="0 if a partition without an entry may have had a journal, else 1"/>
+        <field name="more" id="6" type="uint8" description="1 if there are entries after this page, else 0"/>
+        <group name="journal" id="7" dimensionType="groupSizeEncoding" description="The entries, by partition count and index">
+            <field name="journalId" id="8" type="int64" description="The ID that is stored in the journal"/>
+            <field name="floor" id="9" type="int64" description="The highest token floor that an operator has given it; else 0"/>
+            <field name="members" id="10" type="int64" description="A digest of the member addresses; 0 for a single gateway"/>
+            <field name="partitionIndex" id="11" type="uint16" description="From 0"/>
+            <field name="partitionCount" id="12" type="uint16" description="1 to 1,024"/>
+            <data name="location" id="13" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
+        </group>
     </sbe:message>
 
     <!-- between a client and either server -->

@@ -11,6 +11,8 @@ import io.fencegate.codecs.journal.ResourceEntryEncoder;
 import io.fencegate.codecs.journal.ResourceTrimmedEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
+import io.fencegate.codecs.wire.ChangeJournalsEncoder;
+import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
@@ -20,7 +22,7 @@ import org.agrona.MutableDirectBuffer;
  * newest layout. With this, a decoder checks a message against the version in its header, exactly as the release that
  * wrote it did.
  *
- * <p>When you add a field or a sequencer command, raise the schema's version and add a {@link Change} here.
+ * <p>When you add a field or a sequencer command, raise its version and add a {@link Change} here.
  *
  * <p>Immutable; does not allocate.
  */
@@ -28,8 +30,18 @@ public final class SchemaHistory {
     /** The block length of a message in a version that does not have it. No header carries it. */
     static final int ABSENT = -1;
 
-    /** Requests and responses, and with them the sequencer's log. */
+    /** A gateway's requests, and all responses. */
     public static final SchemaHistory WIRE = new SchemaHistory(1, WireLimits.PROTOCOL_VERSION);
+
+    /**
+     * The sequencer's commands, and with them its log. Version 2 added those for the registry of journals. They share a
+     * schema with {@link #WIRE}, whose version stays 1 because a gateway of the first release refuses any other.
+     */
+    public static final SchemaHistory COMMANDS = new SchemaHistory(
+            1,
+            WireLimits.COMMAND_VERSION,
+            new Change(ChangeJournalsEncoder.TEMPLATE_ID, 2, ABSENT),
+            new Change(DescribeJournalsEncoder.TEMPLATE_ID, 2, ABSENT));
 
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);
@@ -113,7 +125,7 @@ public final class SchemaHistory {
         return version;
     }
 
-    /** Lowers the version in the header of a message at offset 0 to {@link #versionOf}. */
+    /** Sets the version in the header of a message at offset 0 to {@link #versionOf}. */
     public void stamp(final MutableDirectBuffer message) {
         final int templateId =
                 message.getShort(MessageHeaderEncoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);

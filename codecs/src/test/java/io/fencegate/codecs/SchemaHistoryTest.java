@@ -62,7 +62,9 @@ class SchemaHistoryTest {
             final int version = Integer.parseInt(row[1]);
             final int templateId = Integer.parseInt(row[3]);
             final Class<?> codec = Class.forName("io.fencegate.codecs." + row[0] + "." + row[2] + "Decoder");
-            final SchemaHistory schema = schemas.get(row[0]);
+            final boolean isCommand =
+                    "wire".equals(row[0]) && templateId >= COMMAND_FIRST && templateId <= COMMAND_LAST;
+            final SchemaHistory schema = isCommand ? SchemaHistory.COMMANDS : schemas.get(row[0]);
             assertTrue(schema.reads(version), line);
             assertEquals(templateId, codec.getField("TEMPLATE_ID").getInt(null), line);
             assertEquals(
@@ -70,7 +72,7 @@ class SchemaHistoryTest {
                     schema.blockLength(
                             templateId, version, codec.getField("BLOCK_LENGTH").getInt(null)),
                     line);
-            if (schema == SchemaHistory.WIRE && version == 1) {
+            if (isCommand && version == 1) {
                 released.add(templateId);
             }
         }
@@ -79,8 +81,8 @@ class SchemaHistoryTest {
                 .results()
                 .map(message -> Integer.parseInt(message.group(1)))
                 .filter(id -> id >= COMMAND_FIRST && id <= COMMAND_LAST && !released.contains(id))
-                .forEach(
-                        id -> assertEquals(SchemaHistory.ABSENT, SchemaHistory.WIRE.blockLength(id, 1, 0), "id=" + id));
+                .forEach(id ->
+                        assertEquals(SchemaHistory.ABSENT, SchemaHistory.COMMANDS.blockLength(id, 1, 0), "id=" + id));
     }
 
     private List<Integer> lengths(final int templateId) {

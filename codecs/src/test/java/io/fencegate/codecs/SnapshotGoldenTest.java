@@ -16,9 +16,11 @@ import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
+import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
@@ -133,6 +135,7 @@ class SnapshotGoldenTest {
                         .encodedLength());
         encodeFeatures();
         encodeLabels();
+        encodeRegistry();
         put(
                 "SnapshotCharter",
                 new SnapshotCharterEncoder()
@@ -256,6 +259,27 @@ class SnapshotGoldenTest {
                 new SnapshotFeaturesEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)
                         .level(2)
+                        .encodedLength());
+    }
+
+    private void encodeRegistry() {
+        put(
+                "SnapshotRegistry",
+                new SnapshotRegistryEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .revision(3)
+                        .hasGaps((short) 1)
+                        .encodedLength());
+        put(
+                "SnapshotJournal",
+                new SnapshotJournalEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .journalId(3)
+                        .floor(4)
+                        .members(5)
+                        .partitionIndex(6)
+                        .partitionCount(7)
+                        .location("gw")
                         .encodedLength());
     }
 

@@ -169,6 +169,7 @@ class WireGoldenTest {
         messages.put("Keys", KeyMessages::keys);
         AccessMessages.addTo(messages);
         LimitMessages.addTo(messages);
+        RegistryMessages.addTo(messages);
         ReplayMessages.addTo(messages);
         LoginMessages.addTo(messages);
         IdentityMessages.addTo(messages);

@@ -17,6 +17,7 @@ import io.fencegate.client.lease.LimitCalls;
 import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.lease.PendingRelease;
+import io.fencegate.client.lease.RegistryCalls;
 import io.fencegate.client.lease.Revocation;
 import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.link.AeronLink;
@@ -313,6 +314,11 @@ public final class FencegateClient implements AutoCloseable {
     /** {@return the operator calls for seal keys} */
     public KeyCalls keys() {
         return leases().keys();
+    }
+
+    /** {@return the calls behind {@code fencegate init}, which are internal} */
+    public RegistryCalls journals() {
+        return leases().journals();
     }
 
     /** {@return the operator calls for the sequencer's limits} */

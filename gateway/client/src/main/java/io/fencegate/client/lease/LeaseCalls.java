@@ -345,6 +345,11 @@ public final class LeaseCalls implements AutoCloseable {
         return new KeyCalls(handles, clientId);
     }
 
+    /** {@return the calls for the registry of journals} */
+    public RegistryCalls journals() {
+        return new RegistryCalls(this, clientId);
+    }
+
     /** {@return the limit calls} */
     public LimitCalls limits() {
         return new LimitCalls(this, clientId);

@@ -7,10 +7,12 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.CancelWaitEncoder;
 import io.fencegate.codecs.wire.ChangeAccessEncoder;
+import io.fencegate.codecs.wire.ChangeJournalsEncoder;
 import io.fencegate.codecs.wire.ChangeKeyEncoder;
 import io.fencegate.codecs.wire.ChangeLimitsEncoder;
 import io.fencegate.codecs.wire.DescribeAccessEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
+import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.DescribeKeysEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
@@ -22,6 +24,7 @@ import io.fencegate.codecs.wire.RevokeEncoder;
 import io.fencegate.codecs.wire.UnwatchEncoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.registry.JournalEntry;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes commands for the sequencer. Each repeat of a command has the same bytes. Used on the client's thread. */
@@ -50,7 +53,7 @@ public final class CommandPublisher {
     /** Sends a command, whose names must be valid. Returns false if the sink did not accept it. */
     public boolean send(final LeaseCommand command, final CommandOutlet sink) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
-        SchemaHistory.WIRE.stamp(buffer);
+        SchemaHistory.COMMANDS.stamp(buffer);
         return sink.offer(buffer, 0, length) > 0;
     }
 
@@ -74,6 +77,8 @@ public final class CommandPublisher {
             case CHANGE_KEY -> changeKey(command);
             case DESCRIBE_LIMITS -> describeLimits(command);
             case CHANGE_LIMITS -> changeLimits(command);
+            case DESCRIBE_JOURNALS -> describeJournals(command);
+            case CHANGE_JOURNALS -> changeJournals(command);
         };
     }
 
@@ -230,5 +235,30 @@ public final class CommandPublisher {
                 .revision(command.limits().revision());
         command.limits().values().forEach((limit, value) -> changeLimits.values(limit.code() - 1, value));
         return changeLimits.encodedLength();
+    }
+
+    private int describeJournals(final LeaseCommand command) {
+        return new DescribeJournalsEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .from(command.from())
+                .encodedLength();
+    }
+
+    private int changeJournals(final LeaseCommand command) {
+        final JournalEntry journal = command.journalChange().journal();
+        return new ChangeJournalsEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .journalId(journal.journalId())
+                .floor(journal.floor())
+                .members(journal.members())
+                .partitionIndex(journal.partition().index())
+                .partitionCount(journal.partition().count())
+                .action((short) command.journalChange().action().code())
+                .location(journal.location())
+                .encodedLength();
     }
 }

@@ -14,6 +14,7 @@ import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
+import io.fencegate.codecs.wire.JournalsDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
@@ -64,12 +65,14 @@ public final class EgressAdapter {
     private final LeaseSession session;
     private final WatchAdapter watches;
     private final AccessAdapter access;
+    private final RegistryAdapter registry;
 
     /** Creates an adapter that stores responses in the commands of a session. */
     public EgressAdapter(final LeaseSession session) {
         this.session = session;
         this.watches = new WatchAdapter(session, bounds, identities);
         this.access = new AccessAdapter(session, bounds);
+        this.registry = new RegistryAdapter(session, bounds);
     }
 
     void onNewEpoch() {
@@ -117,6 +120,7 @@ public final class EgressAdapter {
             case WatchDroppedDecoder.TEMPLATE_ID -> watches.onDropped(body, blockLength, header.version());
             case UnwatchedDecoder.TEMPLATE_ID -> watches.onUnwatched(body, blockLength, header.version());
             case AccessDecoder.TEMPLATE_ID -> access.onAccess(body, blockLength, header.version());
+            case JournalsDecoder.TEMPLATE_ID -> registry.onJournals(body, blockLength, header.version());
             default -> {
                 // A response of a later protocol version. Its command is repeated, and times out.
             }

@@ -21,6 +21,7 @@ import io.fencegate.codecs.wire.DescribedEncoder;
 import io.fencegate.codecs.wire.FloorKeptEncoder;
 import io.fencegate.codecs.wire.FloorRaisedEncoder;
 import io.fencegate.codecs.wire.GrantedEncoder;
+import io.fencegate.codecs.wire.JournalsEncoder;
 import io.fencegate.codecs.wire.KeysEncoder;
 import io.fencegate.codecs.wire.LeaseEventEncoder;
 import io.fencegate.codecs.wire.LeaseRefusedEncoder;
@@ -37,7 +38,11 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.RegistryAction;
 import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -85,6 +90,13 @@ class EgressAdapterTest {
                         LeaseCommand.changeKey(CLIENT, REQUEST, new KeyChange(SealKey.Action.ADD, 3, 2, 1));
                     case DESCRIBE_LIMITS -> LeaseCommand.describeLimits(CLIENT, REQUEST);
                     case CHANGE_LIMITS -> LeaseCommand.changeLimits(CLIENT, REQUEST, LIMITS);
+                    case DESCRIBE_JOURNALS -> LeaseCommand.describeJournals(CLIENT, REQUEST, 0);
+                    case CHANGE_JOURNALS ->
+                        LeaseCommand.changeJournals(
+                                CLIENT,
+                                REQUEST,
+                                new JournalChange(
+                                        RegistryAction.ADOPT, new JournalEntry(Partition.WHOLE, 1, 0, 0, "")));
                 });
     }
 
@@ -142,6 +154,8 @@ class EgressAdapterTest {
         "CANCEL_WAIT, CANCELLED",
         "RAISE_FLOOR, FLOOR_RAISED 65536",
         "WATCH, revision 6",
+        "DESCRIBE_JOURNALS, TAKEN [JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]]",
+        "CHANGE_JOURNALS, TAKEN [JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]]",
         "UNWATCH, CANCELLED",
         "DESCRIBE_KEYS, LiveKeys[revision=4; fingerprints=[-5; 6]; retirementPosition=7]",
         "CHANGE_KEY, LiveKeys[revision=4; fingerprints=[-5; 6]; retirementPosition=7]",
@@ -167,6 +181,8 @@ class EgressAdapterTest {
             case DESCRIBE_KEYS, CHANGE_KEY -> answer.keys().toString();
             case DESCRIBE_LIMITS, CHANGE_LIMITS ->
                 answer.limits().revision() + " " + answer.limits().values();
+            case DESCRIBE_JOURNALS, CHANGE_JOURNALS ->
+                answer.journals().outcome() + " " + answer.journals().journals();
             default -> answer.verdict().toString();
         };
         assertEquals(told, text.replace(',', ';'));
@@ -352,7 +368,28 @@ class EgressAdapterTest {
                         .encodedLength());
             case DESCRIBE_KEYS, CHANGE_KEY -> encodeKeys(2);
             case DESCRIBE_LIMITS, CHANGE_LIMITS -> encodeLimits();
+            case DESCRIBE_JOURNALS, CHANGE_JOURNALS -> encodeJournals();
         };
+    }
+
+    private int encodeJournals() {
+        final JournalsEncoder journals = new JournalsEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .requestId(REQUEST)
+                .clientId(CLIENT)
+                .revision(6)
+                .outcome((short) 10)
+                .complete((short) 1)
+                .more((short) 0);
+        journals.journalCount(1)
+                .next()
+                .journalId(3)
+                .floor(4)
+                .members(5)
+                .partitionIndex(1)
+                .partitionCount(2)
+                .location("gw");
+        return ended(journals.encodedLength());
     }
 
     private int encodeRevoked() {

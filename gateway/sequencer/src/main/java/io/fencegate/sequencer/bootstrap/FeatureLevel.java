@@ -27,11 +27,14 @@ public final class FeatureLevel {
     /** Every node confirms log entries, and replaces an outdated directory by itself. */
     public static final int CONFIRMATIONS = 4;
 
+    /** The sequencer records which journal serves each partition. */
+    public static final int JOURNAL_REGISTRY = 4;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = CONFIRMATIONS;
+    public static final int SUPPORTED = JOURNAL_REGISTRY;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
-    private static final int[] WIRE_VERSIONS = {1, 1, 1, 1};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2};
 
     /** Greater than every tick timer ID. The IDs of a {@link BootstrapTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

@@ -5,10 +5,12 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireDecoder;
 import io.fencegate.codecs.wire.CancelWaitDecoder;
 import io.fencegate.codecs.wire.ChangeAccessDecoder;
+import io.fencegate.codecs.wire.ChangeJournalsDecoder;
 import io.fencegate.codecs.wire.ChangeKeyDecoder;
 import io.fencegate.codecs.wire.ChangeLimitsDecoder;
 import io.fencegate.codecs.wire.DescribeAccessDecoder;
 import io.fencegate.codecs.wire.DescribeDecoder;
+import io.fencegate.codecs.wire.DescribeJournalsDecoder;
 import io.fencegate.codecs.wire.DescribeKeysDecoder;
 import io.fencegate.codecs.wire.DescribeLimitsDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
@@ -69,10 +71,11 @@ public final class IngressAdapter {
     private final IdentifyDecoder identify = new IdentifyDecoder();
     private final DecodedCommand command = new DecodedCommand();
     private final AccessCommandAdapter access = new AccessCommandAdapter(header);
+    private final RegistryCommandAdapter registry;
 
     /** Creates an adapter that accepts every wire version that this release knows. */
     public IngressAdapter(final LeaseCommandHandler handler) {
-        this(handler, () -> WireLimits.PROTOCOL_VERSION);
+        this(handler, () -> WireLimits.COMMAND_VERSION);
     }
 
     /**
@@ -83,6 +86,7 @@ public final class IngressAdapter {
     public IngressAdapter(final LeaseCommandHandler handler, final IntSupplier versionMax) {
         this.handler = handler;
         this.versionMax = versionMax;
+        registry = new RegistryCommandAdapter(header, handler);
     }
 
     /** Decodes one message, which may be any bytes or empty, and calls the handler exactly once. */
@@ -93,7 +97,7 @@ public final class IngressAdapter {
         }
         header.wrap(buffer, offset);
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
-                || !SchemaHistory.WIRE.reads(header.version())
+                || !SchemaHistory.COMMANDS.reads(header.version())
                 || header.version() > versionMax.getAsInt()) {
             refuse(buffer, offset + WireLimits.HEADER_LENGTH, offset + length);
             return;
@@ -117,6 +121,8 @@ public final class IngressAdapter {
             case ChangeLimitsDecoder.TEMPLATE_ID -> onChangeLimits(buffer, offset, end);
             case DescribeLimitsDecoder.TEMPLATE_ID -> onDescribeLimits(buffer, offset, end);
             case IdentifyDecoder.TEMPLATE_ID -> onIdentify(buffer, offset, end);
+            case ChangeJournalsDecoder.TEMPLATE_ID -> onChangeJournals(buffer, offset, end);
+            case DescribeJournalsDecoder.TEMPLATE_ID -> onDescribeJournals(buffer, offset, end);
             default -> refuse(buffer, offset + WireLimits.HEADER_LENGTH, end);
         }
     }
@@ -332,6 +338,20 @@ public final class IngressAdapter {
         handler.onDescribeLimits(describeLimits.clientId(), describeLimits.requestId());
     }
 
+    private void onChangeJournals(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (checkBlock(buffer, block, ChangeJournalsDecoder.BLOCK_LENGTH, end)) {
+            registry.onChange(buffer, block, nameLength(buffer, block + header.blockLength(), end), end);
+        }
+    }
+
+    private void onDescribeJournals(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (checkFinalBlock(buffer, block, DescribeJournalsDecoder.BLOCK_LENGTH, end)) {
+            registry.onDescribe(buffer, block);
+        }
+    }
+
     private void onIdentify(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
         if (!checkBlock(buffer, block, IdentifyDecoder.BLOCK_LENGTH, end)) {
@@ -405,6 +425,6 @@ public final class IngressAdapter {
 
     /** Returns the current message's block length for the version in its header. */
     private int actingLength(final int newestLength) {
-        return SchemaHistory.WIRE.blockLength(header.templateId(), header.version(), newestLength);
+        return SchemaHistory.COMMANDS.blockLength(header.templateId(), header.version(), newestLength);
     }
 }

@@ -4,6 +4,7 @@ import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LimitChange;
+import io.fencegate.core.registry.JournalChange;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import org.agrona.DirectBuffer;
 
@@ -85,6 +86,16 @@ public interface LeaseCommandHandler {
      * Sets the label, which may be empty, of a session's client. By default this is refused, as in the first release.
      */
     default void onIdentify(final long clientId, final long requestId, final Label label) {
+        onMalformed(clientId, requestId);
+    }
+
+    /** Registers or forgets a journal. By default this is refused, as in releases without the registry. */
+    default void onChangeJournals(final long clientId, final long requestId, final JournalChange change) {
+        onMalformed(clientId, requestId);
+    }
+
+    /** Requests a page of the registry, from an index that may be out of range. By default this is refused. */
+    default void onDescribeJournals(final long clientId, final long requestId, final int from) {
         onMalformed(clientId, requestId);
     }
 }

@@ -13,6 +13,7 @@ import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
+import io.fencegate.core.registry.JournalChange;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyTracker;
@@ -36,6 +37,7 @@ final class CommandProcessor implements LeaseCommandHandler {
 
     private final LeaseTable table;
     private final AccessProcessor access;
+    private final RegistryProcessor journals;
     private final ResponseRouter responses;
     private final ListProcessor lists;
     private final SessionLabels labels;
@@ -48,16 +50,20 @@ final class CommandProcessor implements LeaseCommandHandler {
     private long logTimeMs;
     private long logPosition;
 
+    /** The processors of the state beside the lease table. */
+    record Administration(AccessProcessor access, RegistryProcessor journals) {}
+
     CommandProcessor(
             final LeaseTable table,
-            final AccessProcessor access,
+            final Administration administration,
             final ResponseRouter responses,
             final BootstrapTracker bootstrap,
             final SealKeyTracker keys,
             final SessionLabels labels,
             final IdentityRouter identities) {
         this.table = table;
-        this.access = access;
+        access = administration.access();
+        journals = administration.journals();
         this.responses = responses;
         this.bootstrap = bootstrap;
         this.keys = keys;
@@ -228,6 +234,20 @@ final class CommandProcessor implements LeaseCommandHandler {
     public void onDescribeLimits(final long clientId, final long requestId) {
         if (isAdmitted(clientId, requestId)) {
             responses.onLimits(session, clientId, requestId, table.limits());
+        }
+    }
+
+    @Override
+    public void onChangeJournals(final long clientId, final long requestId, final JournalChange change) {
+        if (isAdmitted(clientId, requestId)) {
+            journals.change(session, clientId, requestId, change, table.access().mayOperate(principal));
+        }
+    }
+
+    @Override
+    public void onDescribeJournals(final long clientId, final long requestId, final int from) {
+        if (isAdmitted(clientId, requestId)) {
+            journals.describe(session, clientId, requestId, from, table.access().mayOperate(principal));
         }
     }
 

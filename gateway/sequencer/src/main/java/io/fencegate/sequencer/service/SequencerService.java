@@ -15,6 +15,7 @@ import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.BootstrapTimer;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
@@ -59,6 +60,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final LogClock clock = new LogClock();
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table;
+    private final RegistryProcessor journals;
     private final CommandProcessor processor;
     private final SessionPrincipals principals = new SessionPrincipals();
     private final SessionLabels labels = new SessionLabels();
@@ -98,7 +100,15 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         watches = new WatchRouter(new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
         final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
-        processor = new CommandProcessor(table, access, responses, bootstrap, keys, labels, identities);
+        journals = new RegistryProcessor(features, tokens, responses);
+        processor = new CommandProcessor(
+                table,
+                new CommandProcessor.Administration(access, journals),
+                responses,
+                bootstrap,
+                keys,
+                labels,
+                identities);
         ingress = new IngressAdapter(processor, features::wireVersion);
     }
 
@@ -166,7 +176,11 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (FeatureLevel.isTimer(correlationId)) {
+            final boolean hadRegistry = journals.isEnabled();
             features.onFired(cluster, correlationId);
+            if (journals.isEnabled() && !hadRegistry) {
+                journals.onEnabled(table.revision() > 0);
+            }
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
                 timer.scheduleSoon(cluster, timestamp);
@@ -248,6 +262,16 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
+    public void onRegistry(final long revision, final boolean hasGaps) {
+        journals.registry().restore(revision, hasGaps);
+    }
+
+    @Override
+    public void onJournal(final JournalEntry entry) {
+        journals.registry().restore(entry);
+    }
+
+    @Override
     public void onRoleChange(final Cluster.Role newRole) {
         // The role only selects which node logs notices.
         isLeader = newRole == Cluster.Role.LEADER;
@@ -292,6 +316,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (features.level() >= FeatureLevel.HOLDER_LABELS) {
             holders().forEachLabel((label, clientId) -> snapshot.onClientLabel(clientId, label));
             labels.writeTo(snapshot);
+        }
+        if (journals.isEnabled()) {
+            snapshot.registry(journals.registry());
         }
         snapshot.end();
     }

@@ -15,9 +15,11 @@ import io.fencegate.codecs.snapshot.SnapshotEndDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesDecoder;
+import io.fencegate.codecs.snapshot.SnapshotJournalDecoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsDecoder;
+import io.fencegate.codecs.snapshot.SnapshotRegistryDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteDecoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelDecoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensDecoder;
@@ -25,12 +27,14 @@ import io.fencegate.codecs.snapshot.SnapshotWaitDecoder;
 import io.fencegate.codecs.snapshot.SnapshotWatchDecoder;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.lease.LeaseStateVisitor;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.nio.ByteOrder;
@@ -136,6 +140,8 @@ public final class SnapshotAdapter {
             case SnapshotFeaturesDecoder.TEMPLATE_ID -> onFeatures(buffer, block, end);
             case SnapshotClientLabelDecoder.TEMPLATE_ID -> onClientLabel(buffer, block, end);
             case SnapshotSessionLabelDecoder.TEMPLATE_ID -> onSessionLabel(buffer, block, end);
+            case SnapshotRegistryDecoder.TEMPLATE_ID -> onRegistry(buffer, block, end);
+            case SnapshotJournalDecoder.TEMPLATE_ID -> onJournal(buffer, block, end);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, block, end);
             default -> throw new SnapshotException("unknown record in a snapshot: template=" + templateId);
         }
@@ -311,6 +317,25 @@ public final class SnapshotAdapter {
         sessionLabel.wrap(buffer, block, header.blockLength(), header.version());
         handler.onSessionLabel(
                 sessionLabel.sessionId(), sessionLabel.clientId(), Label.copyOf(buffer, label, end - label));
+    }
+
+    private void onRegistry(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotRegistryDecoder.BLOCK_LENGTH, block, end);
+        final SnapshotRegistryDecoder registry =
+                new SnapshotRegistryDecoder().wrap(buffer, block, header.blockLength(), header.version());
+        handler.onRegistry(registry.revision(), registry.hasGaps() == 1);
+    }
+
+    private void onJournal(final DirectBuffer buffer, final int block, final int end) {
+        final int location = nameOffset(SnapshotJournalDecoder.BLOCK_LENGTH, buffer, block, end);
+        final SnapshotJournalDecoder journal =
+                new SnapshotJournalDecoder().wrap(buffer, block, header.blockLength(), header.version());
+        handler.onJournal(new JournalEntry(
+                new Partition(journal.partitionIndex(), journal.partitionCount()),
+                journal.journalId(),
+                journal.floor(),
+                journal.members(),
+                buffer.getStringWithoutLengthUtf8(location, end - location)));
     }
 
     private void onEnd(final DirectBuffer buffer, final int block, final int end) {

@@ -1,6 +1,7 @@
 package io.fencegate.sequencer.snapshot;
 
 import io.fencegate.core.lease.command.Label;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 
 /**
@@ -38,4 +39,10 @@ public interface SnapshotHandler {
 
     /** Receives a session's last {@code Identify}. Called only from feature level 3. */
     default void onSessionLabel(final long sessionId, final long clientId, final Label label) {}
+
+    /** Receives the state of the registry of journals. Called only from feature level 4. */
+    default void onRegistry(final long revision, final boolean hasGaps) {}
+
+    /** Receives an entry of the registry. Called only from feature level 4. */
+    default void onJournal(final JournalEntry entry) {}
 }

@@ -14,9 +14,11 @@ import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
+import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
@@ -33,6 +35,8 @@ import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.util.List;
@@ -41,7 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Encodes one snapshot. Call {@link #begin}, {@link #bootstrap} and {@link #keys}, visit the lease state, write the
- * routes, feature level and labels, and call {@link #end}.
+ * routes, feature level, labels and registry, and call {@link #end}.
  *
  * <p>Used once, by the thread that takes the snapshot.
  */
@@ -284,6 +288,26 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .clientId(clientId)
                 .putLabel(label.bytes(), 0, label.length());
         put(SnapshotSessionLabelEncoder.TEMPLATE_ID, sessionLabel.encodedLength());
+    }
+
+    /** Writes the registry of journals. */
+    public void registry(final JournalRegistry registry) {
+        final SnapshotRegistryEncoder head = new SnapshotRegistryEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .revision(registry.revision())
+                .hasGaps((short) (registry.hasGaps() ? 1 : 0));
+        put(SnapshotRegistryEncoder.TEMPLATE_ID, head.encodedLength());
+        final SnapshotJournalEncoder journal = new SnapshotJournalEncoder();
+        for (final JournalEntry entry : registry.entries()) {
+            journal.wrapAndApplyHeader(buffer, 0, header)
+                    .journalId(entry.journalId())
+                    .floor(entry.floor())
+                    .members(entry.members())
+                    .partitionIndex(entry.partition().index())
+                    .partitionCount(entry.partition().count())
+                    .location(entry.location());
+            put(SnapshotJournalEncoder.TEMPLATE_ID, journal.encodedLength());
+        }
     }
 
     /** Writes the last record, with the record counts and the CRC. */

@@ -82,7 +82,7 @@ class FeatureLevelTest {
         final FeatureLevel features = new FeatureLevel(new SequencerCounters());
         assertEquals(1, features.wireVersion());
         features.raise(FeatureLevel.SUPPORTED);
-        assertEquals(WireLimits.PROTOCOL_VERSION, features.wireVersion());
+        assertEquals(WireLimits.COMMAND_VERSION, features.wireVersion());
     }
 
     /** Each client has the session of its own number; that of the first waiter is closed. */

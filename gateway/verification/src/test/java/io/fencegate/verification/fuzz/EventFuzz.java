@@ -25,6 +25,7 @@ public final class EventFuzz {
                 LeaseCommand.watch(CLIENT, REQUEST, ""),
                 LeaseCommand.describeAccess(CLIENT, REQUEST, 0),
                 LeaseCommand.describeKeys(CLIENT, REQUEST),
+                LeaseCommand.describeJournals(CLIENT, REQUEST, 0),
                 LeaseCommand.describeLimits(CLIENT, REQUEST))) {
             final LeaseSession session = new LeaseSession(new CallTimes(10, 1, 1, 1));
             session.add(new WatchSession(CLIENT, REQUEST, ""));

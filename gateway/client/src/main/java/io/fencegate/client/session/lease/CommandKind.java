@@ -33,5 +33,9 @@ public enum CommandKind {
     /** Returns the limits of the lease table. */
     DESCRIBE_LIMITS,
     /** Changes the limits of the lease table. */
-    CHANGE_LIMITS
+    CHANGE_LIMITS,
+    /** Lists a page of the registered journals. */
+    DESCRIBE_JOURNALS,
+    /** Registers or forgets a journal. */
+    CHANGE_JOURNALS
 }

@@ -5,6 +5,7 @@ import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.registry.RegistryPage;
 import java.util.List;
 
 /**
@@ -39,6 +40,7 @@ public final class LeaseAnswer {
         private LeaseState state;
         private LiveKeys keys;
         private SequencerLimits limits;
+        private RegistryPage journals;
         private List<HeldLease> page = List.of();
         private String pageLast;
         private List<AccessRule> rules = List.of();
@@ -144,6 +146,11 @@ public final class LeaseAnswer {
     public void onLimits(final SequencerLimits current) {
         complete(null);
         ownDetails().limits = current;
+    }
+
+    public void onJournals(final RegistryPage page) {
+        complete(null);
+        ownDetails().journals = page;
     }
 
     /** Stores the confirmation of a watch, with the number of lease events so far. */
@@ -270,6 +277,10 @@ public final class LeaseAnswer {
 
     public SequencerLimits limits() {
         return details.limits;
+    }
+
+    public RegistryPage journals() {
+        return details.journals;
     }
 
     /** {@return the listed leases, sorted by name} */

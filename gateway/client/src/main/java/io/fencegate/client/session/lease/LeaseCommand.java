@@ -4,6 +4,7 @@ import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.registry.JournalChange;
 
 /**
  * One command to the sequencer, with its response and its retry state. Every repeat has the same content and request
@@ -175,6 +176,19 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         return command;
     }
 
+    /** Lists the registered journals from an index on. */
+    public static LeaseCommand describeJournals(final long clientId, final long requestId, final int from) {
+        final LeaseCommand command = new LeaseCommand(CommandKind.DESCRIBE_JOURNALS, clientId, requestId, "");
+        command.referredId = from;
+        return command;
+    }
+
+    public static LeaseCommand changeJournals(final long clientId, final long requestId, final JournalChange change) {
+        final LeaseCommand command = new LeaseCommand(CommandKind.CHANGE_JOURNALS, clientId, requestId, "");
+        command.argument = change;
+        return command;
+    }
+
     public CommandKind kind() {
         return kind;
     }
@@ -216,7 +230,7 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         return referredId;
     }
 
-    /** {@return the index of the first access rule to list} */
+    /** {@return the index of the first access rule or journal to list} */
     public int from() {
         return (int) referredId;
     }
@@ -247,6 +261,10 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     public SequencerLimits limits() {
         return argument instanceof SequencerLimits limits ? limits : null;
+    }
+
+    public JournalChange journalChange() {
+        return argument instanceof JournalChange change ? change : null;
     }
 
     /** {@return the response so far} */

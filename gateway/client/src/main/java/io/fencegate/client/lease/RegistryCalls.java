@@ -1,0 +1,64 @@
+package io.fencegate.client.lease;
+
+import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.RegistryPage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/**
+ * Internal: blocking calls for the sequencer's registry of journals. They throw what {@link LimitCalls} throws. The
+ * verdict is {@code MALFORMED} below feature level 4, and {@code NOT_ALLOWED} without an operator's rights.
+ *
+ * <p>Not thread-safe: use it on its client's thread.
+ */
+public final class RegistryCalls {
+    private final LeaseCalls calls;
+    private final long clientId;
+
+    RegistryCalls(final LeaseCalls calls, final long clientId) {
+        this.calls = calls;
+        this.clientId = clientId;
+    }
+
+    /** {@return all entries, as of one revision} */
+    public RegistryPage list() {
+        final List<JournalEntry> entries = new ArrayList<>();
+        long revision = 0;
+        while (true) {
+            final int from = entries.size();
+            final RegistryPage page = call(requestId -> LeaseCommand.describeJournals(clientId, requestId, from));
+            if (from > 0 && page.revision() != revision) {
+                entries.clear();
+                continue;
+            }
+            revision = page.revision();
+            entries.addAll(page.journals());
+            if (!page.hasMore()) {
+                return new RegistryPage(page.outcome(), revision, page.isComplete(), entries, false);
+            }
+        }
+    }
+
+    /**
+     * Registers or forgets a journal.
+     *
+     * @param change the request, which may be repeated after a timeout
+     * @return the outcome, which may be a refusal
+     */
+    public RegistryPage change(final JournalChange change) {
+        return call(requestId -> LeaseCommand.changeJournals(clientId, requestId, change));
+    }
+
+    private RegistryPage call(final LongFunction<LeaseCommand> command) {
+        final LeaseAnswer response = calls.call(command);
+        if (response.verdict() != null) {
+            throw Refusals.of("", 0, response);
+        }
+        return response.journals();
+    }
+}

@@ -1,0 +1,175 @@
+package io.fencegate.core.registry;
+
+import io.fencegate.core.grant.Partition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Records which journal serves each partition, so that a lost journal cannot pass for a new one. No two entries share a
+ * name, so there are at most {@link Partition#COUNT_MAX}. {@code Registry.tla} models the rules for one partition.
+ *
+ * <p>Deterministic; not thread-safe.
+ */
+public final class JournalRegistry {
+    private static final Comparator<JournalEntry> ORDER = Comparator.<JournalEntry>comparingInt(
+                    entry -> entry.partition().count())
+            .thenComparingInt(entry -> entry.partition().index());
+
+    private final List<JournalEntry> entries = new ArrayList<>();
+    private long revision;
+    private boolean hasGaps;
+
+    /** Returns the entries, by partition count and index. The caller must not modify the list. */
+    public List<JournalEntry> entries() {
+        return entries;
+    }
+
+    /** Returns the number of changes. */
+    public long revision() {
+        return revision;
+    }
+
+    /** Returns whether a partition without an entry may have had a journal. */
+    public boolean hasGaps() {
+        return hasGaps;
+    }
+
+    /** Notes evidence that gateways have run which this registry does not know. That is never undone. */
+    public void onGap() {
+        hasGaps = true;
+    }
+
+    /** Returns at most {@code countMax} entries from an index on, which may be out of range. */
+    public RegistryPage page(final int from, final int countMax) {
+        final int first = Math.max(0, Math.min(from, entries.size()));
+        final int end = Math.min(entries.size(), first + countMax);
+        return new RegistryPage(
+                RegistryOutcome.UNCHANGED,
+                revision,
+                !hasGaps,
+                List.copyOf(entries.subList(first, end)),
+                end < entries.size());
+    }
+
+    /**
+     * Decides a request, and applies it. A requester who may not change the registry still learns whether a journal is
+     * registered or conflicts, so a gateway's restart needs no rights.
+     *
+     * @return the response, or null if the request needs a change that the requester may not make
+     */
+    public RegistryPage change(final JournalChange change, final boolean mayChange) {
+        final JournalEntry journal = change.journal();
+        final JournalEntry known = findOverlap(journal.partition());
+        if (change.action() == RegistryAction.FORGET) {
+            return mayChange ? forget(journal, known) : null;
+        }
+        final RegistryOutcome refusal = refusalOf(change, known);
+        if (refusal != null) {
+            return response(refusal, known);
+        }
+        final JournalEntry wanted =
+                known == null ? journal : journal.withFloor(Math.max(journal.floor(), known.floor()));
+        if (wanted.equals(known)
+                || !mayChange && known != null && known.equals(wanted.withLocation(known.location()))) {
+            return response(RegistryOutcome.UNCHANGED, known);
+        }
+        if (!mayChange) {
+            return null;
+        }
+        hasGaps |= known == null && (change.action() == RegistryAction.ADOPT || journal.floor() > 0);
+        replace(known, wanted);
+        return response(RegistryOutcome.CHANGED, wanted);
+    }
+
+    /** Restores the revision and the gaps from a snapshot. */
+    public void restore(final long snapshotRevision, final boolean snapshotHasGaps) {
+        revision = snapshotRevision;
+        hasGaps = snapshotHasGaps;
+    }
+
+    /**
+     * Restores an entry from a snapshot.
+     *
+     * @throws IllegalStateException if it overlaps an earlier one
+     */
+    public void restore(final JournalEntry entry) {
+        if (findOverlap(entry.partition()) != null) {
+            throw new IllegalStateException("overlapping journals in the snapshot: partition=" + entry.partition());
+        }
+        entries.add(entry);
+    }
+
+    private RegistryOutcome refusalOf(final JournalChange change, final JournalEntry known) {
+        final JournalEntry journal = change.journal();
+        if (known == null) {
+            return change.action() == RegistryAction.CREATE && hasGaps ? RegistryOutcome.UNPROVEN : null;
+        }
+        final boolean exists = change.action() == RegistryAction.ADOPT;
+        // A member's copy of the journal lacks the floor.
+        final boolean isSame = journal.journalId() == known.journalId()
+                && (journal.floor() >= known.floor() || exists && journal.isReplicated());
+        if (!journal.partition().equals(known.partition())) {
+            // Only a split gives a journal's ID a part of its partition.
+            return exists && isSame && isPartOf(journal.partition(), known.partition())
+                    ? null
+                    : RegistryOutcome.OVERLAP;
+        }
+        // The members of a cluster agree on their journal by themselves.
+        return isSame || journal.floor() > known.floor() || exists && journal.isSameCluster(known)
+                ? null
+                : RegistryOutcome.TAKEN;
+    }
+
+    /** After a split, the other parts get entries too, so that none of them can pass for new. */
+    private void replace(final JournalEntry known, final JournalEntry wanted) {
+        entries.add(wanted);
+        if (known != null) {
+            entries.remove(known);
+            final Partition whole = known.partition();
+            final int count = wanted.partition().count();
+            for (int index = whole.index(); index < count; index += whole.count()) {
+                if (index != wanted.partition().index()) {
+                    entries.add(new JournalEntry(new Partition(index, count), known.journalId(), known.floor(), 0, ""));
+                }
+            }
+        }
+        entries.sort(ORDER);
+        revision++;
+    }
+
+    private RegistryPage forget(final JournalEntry journal, final JournalEntry known) {
+        if (known == null || !known.partition().equals(journal.partition())) {
+            return response(RegistryOutcome.UNCHANGED, null);
+        }
+        if (known.journalId() != journal.journalId()) {
+            return response(RegistryOutcome.TAKEN, known);
+        }
+        entries.remove(known);
+        revision++;
+        return response(RegistryOutcome.CHANGED, known);
+    }
+
+    private RegistryPage response(final RegistryOutcome outcome, final JournalEntry entry) {
+        return new RegistryPage(outcome, revision, !hasGaps, entry == null ? List.of() : List.of(entry), false);
+    }
+
+    /** Two partitions share names if their indexes are equal modulo the greatest common divisor of their counts. */
+    private JournalEntry findOverlap(final Partition partition) {
+        for (final JournalEntry entry : entries) {
+            final Partition other = entry.partition();
+            if ((partition.index() - other.index()) % commonDivisor(partition.count(), other.count()) == 0) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isPartOf(final Partition part, final Partition whole) {
+        return part.count() % whole.count() == 0 && part.index() % whole.count() == whole.index();
+    }
+
+    private static int commonDivisor(final int a, final int b) {
+        return b == 0 ? a : commonDivisor(b, a % b);
+    }
+}
