@@ -138,7 +138,8 @@ public final class Journal implements AutoCloseable {
                 origin.onRestored();
             }
             final JournalStart raised = start.withFloor(floor).withCeiling(directory, ceiling);
-            return startGeneration(new DirectoryStartSteps(directory, config, lock, origin, raised), table, ceiling);
+            return startGeneration(
+                    new DirectoryStartSteps(directory, config, lock, origin, raised), table, ceiling, floor);
         } catch (final Throwable e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -192,10 +193,11 @@ public final class Journal implements AutoCloseable {
     }
 
     private static Journal startGeneration(
-            final DirectoryStartSteps steps, final FenceLedger table, final StoredCeiling ceiling) {
+            final DirectoryStartSteps steps, final FenceLedger table, final StoredCeiling ceiling, final Floor floor) {
         try {
             StartOrder.begin(steps.start.plan(), table, steps);
             ceiling.remove(steps.directory);
+            JournalIdentity.onStarted(steps.directory, floor);
             steps.start.saveTails(steps.directory, steps.config.freeFloorBytes());
             steps.lock.releaseStartupLock();
             return steps.journal;

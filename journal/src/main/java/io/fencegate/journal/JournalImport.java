@@ -5,10 +5,8 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.queue.SegmentLength;
-import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
-import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.journal.retention.RetentionLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +34,8 @@ import org.agrona.IoUtil;
 public final class JournalImport {
     private static final String ID_FILE = "import.id";
     private static final Pattern CONTENT = Pattern.compile(
-            "writer\\.origin|fence\\.ceiling|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|" + KeptDirectory.NAME);
+            "writer\\.origin|declared\\.floor|fence\\.ceiling|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|"
+                    + KeptDirectory.NAME);
 
     private final Path source;
     private final Path target;
@@ -282,18 +281,5 @@ public final class JournalImport {
 
     private static Path stagingOf(final Path journal) {
         return journal.resolveSibling(journal.getFileName() + ".import");
-    }
-
-    /** An import builds no fence table. */
-    private static final class IgnoredResources implements RecoveryHandler {
-        @Override
-        public void onRecovering() {
-            // No clients are waiting.
-        }
-
-        @Override
-        public void onResource(final FenceState resource) {
-            // The members read the resources when they start.
-        }
     }
 }

@@ -24,7 +24,7 @@ import org.agrona.IoUtil;
 public final class JournalRestore {
     private static final int MIB_SHIFT = 20;
     private static final List<String> IGNORED_ENTRIES =
-            List.of("writer.lock", "writer.role", "writer.role.new", "lost+found");
+            List.of("writer.lock", "writer.role", "writer.role.new", "journal.reserved", "lost+found");
 
     private final Path backup;
     private final Manifest manifest;

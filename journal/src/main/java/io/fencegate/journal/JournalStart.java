@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     static JournalStart recover(
             final JournalDirectory directory, final FenceLedger table, final RecoveryHandler handler) {
         if (!directory.holdsJournal()) {
-            return new JournalStart(new SecureRandom().nextLong(), RecoveryPlan.NEW, List.of(), 0);
+            return new JournalStart(JournalIdentity.idOfNew(directory), RecoveryPlan.NEW, List.of(), 0);
         }
         final long startNs = System.nanoTime();
         handler.onRecovering();

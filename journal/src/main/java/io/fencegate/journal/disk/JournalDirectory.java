@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * <pre>
  *   writer.lock                locked by the writing gateway
  *   writer.origin              its own inode, to detect copies; after a restore also the gateway's identity
+ *   journal.reserved           before the first start: the ID that the journal will get
+ *   declared.floor             the highest token floor that an operator has given
  *   checkpoint.lock            locked while a checkpoint is replaced
  *   checkpoint-000000000003    every resource's state at one position; marks the directory as a journal
  *   fence-000000000003.log     fences raised since, and the synced position; continued in the next number
@@ -50,8 +52,8 @@ public final class JournalDirectory {
     private static final Pattern CHECKPOINT = Pattern.compile("checkpoint-(\\d{12})");
     private static final Pattern TRIMMED = Pattern.compile("trimmed-(\\d{12,19})");
     private static final Pattern FENCE_LOG = Pattern.compile("fence-(\\d{12})\\.log");
-    private static final Pattern BEFORE_FIRST_START =
-            Pattern.compile("(writer|checkpoint)\\.lock|writer\\.origin|fence-\\d{12}\\.log|.*\\.new|lost\\+found");
+    private static final Pattern BEFORE_FIRST_START = Pattern.compile(
+            "(writer|checkpoint)\\.lock|writer\\.origin|journal\\.reserved|partition|fence-\\d{12}\\.log|.*\\.new|lost\\+found");
 
     private final Path root;
 
@@ -77,6 +79,16 @@ public final class JournalDirectory {
     /** Returns the file that distinguishes the journal from a copy. */
     public Path writerOrigin() {
         return root.resolve("writer.origin");
+    }
+
+    /** Returns the file that holds the ID of a journal that is not created yet. */
+    public Path reservedId() {
+        return root.resolve("journal.reserved");
+    }
+
+    /** Returns the file that holds the highest token floor that an operator has given. */
+    public Path declaredFloor() {
+        return root.resolve("declared.floor");
     }
 
     /** Returns the file that holds the token ceiling of a gateway that runs, or did not stop cleanly. */
