@@ -142,7 +142,7 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws CommandException USAGE if the marker file cannot be created
      */
-    static void markJournal(final Path directory) {
+    public static void markJournal(final Path directory) {
         mark(directory, JOURNAL_MARK);
     }
 

@@ -91,7 +91,8 @@ public final class GatewayDirectory {
         }
     }
 
-    static void requireMember(final Configuration configuration, final Path directory, final int id) {
+    /** Throws USAGE if the directory holds a backup, an unfinished import or a single gateway. */
+    public static void requireMember(final Configuration configuration, final Path directory, final int id) {
         DataDirectory.requireNoBackup(member(directory, id));
         if (JournalImport.isUnfinished(MemberConfig.journalOf(member(directory, id)))) {
             throw new CommandException(

@@ -7,6 +7,8 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.cores.Pinning;
+import io.fencegate.app.init.Preparation;
+import io.fencegate.app.init.Site;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.DriverFiles;
 import io.fencegate.app.launch.Drivers;
@@ -17,9 +19,11 @@ import io.fencegate.app.launch.OwnAddress;
 import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.journal.Floor;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,14 +38,15 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Example of a first start (omit --floor afterwards):",
-            "  $ fencegate gateway --dir /var/lib/fencegate --config gateway.properties --floor 0",
+            "Example (init creates the journal of a new gateway):",
+            "  $ fencegate init --dir /var/lib/fencegate --config gateway.properties",
+            "  $ fencegate gateway --dir /var/lib/fencegate --config gateway.properties",
             "",
             "Example, on the second of three machines:",
             "  $ fencegate gateway --node 1 --dir /var/lib/fencegate --config gateway.properties",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
-                    + " shared memory, or directory in use; 4 the journal is damaged;"
+                    + " shared memory, directory in use, or the partition has another journal; 4 the journal is damaged;"
                     + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
                     + " deleted, or a member was paused too long."
         })
@@ -79,7 +84,7 @@ public final class GatewayCommand extends ServerCommand {
             final Optional<Pinning> pinning = Pinning.ofMember(configuration, index);
             final String channel = member.launch(
                     SealKeyFile.configured(configuration),
-                    floor.floor(configuration),
+                    floorOf(new Site(configuration, directory, OptionalInt.of(index))),
                     Pinning.placement(pinning),
                     components);
             pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
@@ -102,7 +107,7 @@ public final class GatewayCommand extends ServerCommand {
                         directory,
                         aeronDirectory,
                         keys,
-                        floor.floor(configuration),
+                        floorOf(new Site(configuration, directory, OptionalInt.empty())),
                         terminal(),
                         components),
                 configuration,
@@ -113,5 +118,9 @@ public final class GatewayCommand extends ServerCommand {
         return new ServerEndpoints()
                 .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
                 .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
+    }
+
+    private Floor floorOf(final Site site) {
+        return new Preparation(site, terminal()).beforeStart(floor.floor(site.configuration()));
     }
 }

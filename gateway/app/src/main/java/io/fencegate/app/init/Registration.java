@@ -1,0 +1,139 @@
+package io.fencegate.app.init;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.Settings;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.RegistryAction;
+import io.fencegate.core.registry.RegistryOutcome;
+import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+
+/**
+ * Asks the registry whether a site's journal may be created, or may serve.
+ *
+ * <p>Runs on the main thread.
+ */
+final class Registration {
+    /** The wait for a response that is not essential. */
+    static final Duration SHORT_WAIT = Duration.ofSeconds(5);
+
+    private final Site site;
+    private final Registry registry;
+    private final Consumer<String> notices;
+
+    /** The registry's decision about a new journal. */
+    enum Decision {
+        /** It is registered, and may be created with its reserved ID. */
+        REGISTERED,
+        /** The registry was not asked, and the operator's floor allows it. */
+        UNREGISTERED,
+        /** The member must get its journal from the others. */
+        COPY
+    }
+
+    Registration(final Site site, final Registry registry, final Consumer<String> notices) {
+        this.site = site;
+        this.registry = registry;
+        this.notices = notices;
+    }
+
+    boolean hasSequencer() {
+        return !SequencerRegistry.endpointsOf(site.configuration()).isEmpty();
+    }
+
+    /**
+     * Registers an existing journal, if the sequencer responds soon. Returns whether it did.
+     *
+     * @throws CommandException REFUSED if the partition has another journal
+     */
+    boolean adopt(final JournalIdentity identity) {
+        if (!hasSequencer()) {
+            return false;
+        }
+        final JournalChange change = new JournalChange(RegistryAction.ADOPT, site.entryOf(identity));
+        final RegistryPage response = tryChange(change);
+        if (response != null && response.outcome().isRefusal()) {
+            throw Refusal.of(change, response, site.journal());
+        }
+        return response != null;
+    }
+
+    /**
+     * Reserves an ID for a journal that will be created in {@code target}, and registers it.
+     *
+     * @param wait for the sequencer; null to go on without its response, which needs a floor
+     * @throws CommandException if the journal may not be created
+     */
+    Decision reserve(final Path target, final Floor floor, final Duration wait) {
+        if (!hasSequencer()) {
+            return withoutSequencer(floor);
+        }
+        final boolean existed = Files.exists(target);
+        final JournalDirectory files = new JournalDirectory(target);
+        final long journalId =
+                files.holdsJournal() ? JournalIdentity.of(target).journalId() : JournalIdentity.reserve(target);
+        final JournalChange change = new JournalChange(
+                floor.isTold() ? RegistryAction.DECLARE : RegistryAction.CREATE,
+                site.entryOf(new JournalIdentity(journalId, Math.max(0, floor.token()))));
+        final RegistryPage response = wait == null ? tryChange(change) : registry.change(change, wait);
+        if (response == null) {
+            return Decision.UNREGISTERED;
+        }
+        if (!response.outcome().isRefusal()) {
+            return Decision.REGISTERED;
+        }
+        if (!existed) {
+            IoUtil.delete(target.toFile(), false);
+        }
+        if (mayCopy(change, response)) {
+            return Decision.COPY;
+        }
+        throw Refusal.of(change, response, site.journal());
+    }
+
+    /** A member without a journal is harmless, because it cannot create one by itself. */
+    private boolean mayCopy(final JournalChange change, final RegistryPage response) {
+        return site.isMember()
+                && change.journal().floor() == 0
+                && (response.outcome() == RegistryOutcome.UNPROVEN
+                        || change.journal().isSameCluster(response.journals().get(0)));
+    }
+
+    private Decision withoutSequencer(final Floor floor) {
+        if (floor.isTold()) {
+            return Decision.UNREGISTERED;
+        }
+        if (!site.configuration().get(Settings.TOKENS_ISSUER).isExternal()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "there is no journal, and no sequencer to ask whether this gateway is new: dir=" + site.journal()
+                            + "; set client.sequencer.endpoints. fencegate up needs no init");
+        }
+        if (site.isMember()) {
+            return Decision.COPY;
+        }
+        throw new CommandException(
+                ExitCode.USAGE,
+                "there is no journal, and an external issuer keeps no record of journals: dir=" + site.journal()
+                        + "; pass --floor 0 once if this gateway is new, or else --floor with a token above all that"
+                        + " were issued");
+    }
+
+    private RegistryPage tryChange(final JournalChange change) {
+        try {
+            return registry.change(change, SHORT_WAIT);
+        } catch (final CommandException failed) {
+            notices.accept("going on without the registry, so a second gateway for this partition is not detected: "
+                    + failed.getMessage());
+            return null;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.NodeChoice;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.init.Preparation;
+import io.fencegate.app.init.Site;
+import io.fencegate.app.request.Durations;
+import io.fencegate.codecs.text.NameText;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code fencegate init}: prepares the directory of a gateway or member, and exits. */
+@Command(
+        name = "init",
+        description = {
+            "Prepare a gateway's directory; safe before every start.",
+            "Takes the gateway's --dir and settings. In an empty directory, it creates a journal if the sequencer"
+                    + " knows of none for the partition. An existing journal is registered, but needs no running"
+                    + " sequencer. A member without a journal copies it from the others when it starts."
+                    + " 'fencegate up' needs no init."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  $ fencegate init --dir /var/lib/fencegate --config gateway.properties",
+            "  $ fencegate init --node hostname --dir /var/lib/fencegate --config gateway.properties",
+            "",
+            "Exit codes: 0 the gateway may start; 1 refused (the journal is lost or a copy, the partition has another"
+                    + " gateway, or the login lacks rights); 2 invalid usage or configuration, or an unusable directory;"
+                    + " 3 the sequencer is unreachable or too old; 4 with --floor, the journal is damaged."
+        })
+public final class InitCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Option(
+            names = "--node",
+            paramLabel = "I",
+            converter = NodeChoice.Converter.class,
+            description =
+                    "Prepare member I of a replicated gateway, counting from 0 in gateway.members." + NodeChoice.HELP)
+    private NodeChoice node;
+
+    @Mixin
+    private FloorOption floor;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            defaultValue = "5m",
+            description = "How long to wait for the sequencer if the directory is empty. Default: 5m.")
+    private String waitText;
+
+    public InitCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        final Duration wait = Durations.read("--wait", waitText, 1);
+        final OptionalInt index = node == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
+        final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
+        print(site, new Preparation(site, terminal).run(floor.floor(configuration), wait));
+        return ExitCode.DONE.code();
+    }
+
+    private void print(final Site site, final Preparation.Result result) {
+        final JsonObject json = new JsonObject()
+                .put("state", result.state().name())
+                .put("partition", site.partition().toString());
+        final StringBuilder text = new StringBuilder(result.state() + " partition=" + site.partition());
+        result.journalId().ifPresent(id -> {
+            json.put("journalId", HexFormat.of().toHexDigits(id));
+            text.append(" journalId=").append(HexFormat.of().toHexDigits(id));
+        });
+        json.put("registered", result.isRegistered())
+                .put("journal", site.journal().toString());
+        text.append(" registered=")
+                .append(result.isRegistered())
+                .append(" journal=")
+                .append(site.journal());
+        terminal.print(output.json() ? json.toString() : NameText.printable(text.toString()));
+    }
+}
