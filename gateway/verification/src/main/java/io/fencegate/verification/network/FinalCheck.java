@@ -13,7 +13,6 @@ import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.JournalComparison;
 import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.network.host.Member;
 import io.fencegate.verification.network.log.LogWorkload;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class FinalCheck {
     private final ResultLine summary;
 
     /** Creates a check that adds what it finds to a list of violations, and its counts to a line of output. */
-    FinalCheck(final List<String> violations, final ResultLine summary) {
+    public FinalCheck(final List<String> violations, final ResultLine summary) {
         this.violations = violations;
         this.summary = summary;
     }
@@ -43,7 +42,7 @@ public final class FinalCheck {
      * @param sealed the part of it for which S6 can be checked, if the history itself is not sealed; otherwise null
      * @param isComplete whether it includes a journal; a property for which nothing was checked is then a violation
      */
-    void history(final History history, final History sealed, final boolean isComplete) {
+    public void history(final History history, final History sealed, final boolean isComplete) {
         final Findings findings = Properties.check(history);
         if (sealed != null) {
             Calls.tell(sealed, List.of(new Forgery(Scene.of(sealed), findings)));
@@ -66,26 +65,26 @@ public final class FinalCheck {
     }
 
     /** Looks up every acknowledged write in every journal, and compares the journals with each other. */
-    void journals(final List<Member> members, final List<WriteLedger> ledgers) {
+    public void journals(final Map<String, Path> journals, final List<WriteLedger> ledgers) {
         final Map<String, JournalHash> digests = new TreeMap<>();
         ComparisonResult worst = null;
-        for (final Member member : members) {
-            final ComparisonResult result = JournalComparison.of(member.journal(), ledgers, LogWorkload.LOGS);
+        for (final String member : journals.keySet()) {
+            final ComparisonResult result = JournalComparison.of(journals.get(member), ledgers, LogWorkload.LOGS);
             if (!result.isKept()) {
                 violations.add(member + ": " + result.first());
             }
             worst = worst == null || !result.isKept() ? result : worst;
-            digests.put(member.toString(), LogicalHash.of(member.journal(), 1, Long.MAX_VALUE));
+            digests.put(member, LogicalHash.of(journals.get(member), 1, Long.MAX_VALUE));
         }
         final long distinct = digests.values().stream().distinct().count();
-        worst.appendTo(summary).with("journals", members.size()).with("distinctDigests", distinct);
+        worst.appendTo(summary).with("journals", journals.size()).with("distinctDigests", distinct);
         if (distinct != 1) {
             violations.add("the journals differ: " + digests);
         }
     }
 
     /** Checks that journals which faults destroyed were prefixes of the final one, so that no rebuild hid a divergence. */
-    void destroyedJournals(final Map<String, JournalHash> destroyed, final Path journal) {
+    public void destroyedJournals(final Map<String, JournalHash> destroyed, final Path journal) {
         destroyed.forEach((name, digest) -> {
             if (!digest.equals(LogicalHash.of(journal, 1, digest.positionLast()))) {
                 violations.add("a journal was not a prefix of the final one: " + name + " " + digest);

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Injects faults one after another into one deployment under load, and judges the result. Not thread-safe. */
 final class NetworkRun {
@@ -166,7 +167,7 @@ final class NetworkRun {
         final FinalCheck check = new FinalCheck(violations, summary);
         check.history(history, isComplete ? sealed : null, isComplete);
         if (isComplete) {
-            check.journals(gateways, ledgers);
+            check.journals(gateways.stream().collect(Collectors.toMap(Member::toString, Member::journal)), ledgers);
             check.destroyedJournals(destroyedJournals, journal);
             violations.addAll(logs.compare(journal, ledgers, summary));
         }

@@ -25,6 +25,7 @@ public final class Network {
 
     private final IntFunction<String> linkAddress;
     private final Tunnels tunnels;
+    private int added;
 
     /** Creates the hosts. */
     public Network(final int hosts) {
@@ -38,18 +39,33 @@ public final class Network {
         run(CLIENTS, "ip link add name switch type bridge");
         run(CLIENTS, "ip address add " + linkAddress.apply(CLIENTS) + "/24 dev switch");
         run(CLIENTS, "ip link set dev switch up");
-        for (int host = 0; host < hosts; host++) {
-            run(CLIENTS, "ip netns add host" + host);
-            run(CLIENTS, "ip link add name port" + host + " type veth peer name eth0 netns host" + host);
-            run(CLIENTS, "ip link set dev port" + host + " master switch up");
-            run(host, "ip address add " + linkAddress.apply(host) + "/24 dev eth0");
-            run(host, "ip link set dev eth0 up");
-            run(host, "ip link set dev lo up");
+        while (added < hosts) {
+            add();
         }
         final List<Integer> all = IntStream.concat(IntStream.range(0, hosts), IntStream.of(CLIENTS))
                 .boxed()
                 .toList();
         tunnels = hasTunnels ? new Tunnels(all) : null;
+    }
+
+    /** Creates a host at an address that no other has had, and returns its number. It gets no tunnel. */
+    public int add() {
+        if (added == CLIENTS) {
+            throw new IllegalStateException("no address is left: hosts=" + added);
+        }
+        final int host = added++;
+        run(CLIENTS, "ip netns add host" + host);
+        run(CLIENTS, "ip link add name port" + host + " type veth peer name eth0 netns host" + host);
+        run(CLIENTS, "ip link set dev port" + host + " master switch up");
+        run(host, "ip address add " + linkAddress.apply(host) + "/24 dev eth0");
+        run(host, "ip link set dev eth0 up");
+        run(host, "ip link set dev lo up");
+        return host;
+    }
+
+    /** Removes a host whose processes have ended. Nothing responds at its address from then on. */
+    public void remove(final int host) {
+        run(CLIENTS, "ip link set dev port" + host + " down");
     }
 
     /** Returns why such a network cannot be made here, or null if it can. */
@@ -75,7 +91,7 @@ public final class Network {
     }
 
     /** Returns the prefix of a command that is to run on a host. */
-    static List<String> enter(final int host) {
+    public static List<String> enter(final int host) {
         return host == CLIENTS ? List.of() : List.of("nsenter", "--net=/run/netns/host" + host);
     }
 
