@@ -11,6 +11,7 @@ import io.fencegate.app.file.FileCommand;
 import io.fencegate.app.file.GetCommand;
 import io.fencegate.app.file.PutCommand;
 import io.fencegate.app.file.VersionsCommand;
+import io.fencegate.app.init.JournalsCommand;
 import io.fencegate.app.journal.CheckpointCommand;
 import io.fencegate.app.journal.DigestCommand;
 import io.fencegate.app.journal.ImportCommand;
@@ -37,6 +38,7 @@ import io.fencegate.app.server.CredentialsCommand;
 import io.fencegate.app.server.DoctorCommand;
 import io.fencegate.app.server.DriverCommand;
 import io.fencegate.app.server.GatewayCommand;
+import io.fencegate.app.server.InitCommand;
 import io.fencegate.app.server.KeygenCommand;
 import io.fencegate.app.server.ProxyCommand;
 import io.fencegate.app.server.SequencerCommand;
@@ -59,6 +61,7 @@ enum Subcommand {
     UP,
     DRIVER,
     SEQUENCER,
+    INIT,
     GATEWAY,
     PROXY,
     ACQUIRE,
@@ -115,7 +118,9 @@ enum Subcommand {
                         .addSubcommand(new StatusCommand(terminal))
                         .addSubcommand(new KeysCommand(terminal))
                         .addSubcommand(new AccessCommand(terminal))
-                        .addSubcommand(new LimitsCommand(terminal));
+                        .addSubcommand(new LimitsCommand(terminal))
+                        .addSubcommand(new JournalsCommand(terminal));
+            case INIT -> new InitCommand(terminal);
             case GATEWAY -> new GatewayCommand(terminal);
             case PROXY -> new ProxyCommand(terminal);
             case ACQUIRE -> new AcquireCommand(terminal);
