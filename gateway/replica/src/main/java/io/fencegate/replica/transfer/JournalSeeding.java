@@ -16,6 +16,7 @@ import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.JournalReceiver.Greeting;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,7 +163,10 @@ public final class JournalSeeding implements AutoCloseable {
         } else if (isNew && peers.memberId() == 0) {
             create();
         } else if (isNew || !tryRestore(positionMin)) {
-            report(isNew ? "is waiting for member 0 to create the journal, which needs --floor" : waitingNotice());
+            report(
+                    isNew
+                            ? "is waiting for member 0 to create the journal, which needs init or --floor"
+                            : waitingNotice());
             LockSupport.parkNanos(RETRY_NS);
         }
     }
@@ -203,6 +207,7 @@ public final class JournalSeeding implements AutoCloseable {
 
     private void copyFrom(final int member, final Supplier<RecoveryHandler> handlers) {
         requireSamePartition(member);
+        IoUtil.delete(files.prepared().toFile(), false);
         report("is copying the journal from member " + member);
         try (JournalReceiver peer = newReceiver()) {
             if (peer.connect(peers.addresses().get(member), peers.clusterId()).position() <= 0) {
@@ -263,12 +268,16 @@ public final class JournalSeeding implements AutoCloseable {
 
     /** Uses a temporary directory, so that an interrupted first start leaves no sign of a history. */
     private void create() {
+        if (Files.exists(files.prepared())) {
+            files.install(files.prepared(), ownRole());
+            return;
+        }
         final Path temporary = JournalDirectory.fresh(files.journal());
         IoUtil.delete(temporary.toFile(), false);
         if (!start.floor().isTold()) {
             throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
-                    + " new, start member 0 once with --floor 0. Otherwise use --floor TOKEN with a newly issued"
-                    + " token, or import a journal");
+                    + " new, run fencegate init for member 0, or start it once with --floor 0. Otherwise use"
+                    + " --floor TOKEN with a newly issued token, or import a journal");
         }
         Journal.open(smallJournalIn(temporary), start.floor(), new NothingToRecover())
                 .close();

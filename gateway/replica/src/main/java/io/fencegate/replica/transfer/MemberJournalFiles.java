@@ -21,6 +21,7 @@ import org.agrona.IoUtil;
  *
  * <pre>
  *   journal/           the journal
+ *   journal.init/      a new journal that `fencegate init` has registered, and that has never served
  *   journal.copy/      a copy in progress
  *   journal.damaged/   the last journal that a verified copy replaced, for inspection; it may be deleted
  * </pre>
@@ -28,6 +29,11 @@ import org.agrona.IoUtil;
  * @param journal the journal directory
  */
 public record MemberJournalFiles(Path journal) {
+    /** {@return the directory of a new journal that is registered, and has never served} */
+    Path prepared() {
+        return journal.resolveSibling(journal.getFileName() + ".init");
+    }
+
     /** {@return the directory of a copy in progress} */
     Path copy() {
         return journal.resolveSibling(journal.getFileName() + ".copy");
