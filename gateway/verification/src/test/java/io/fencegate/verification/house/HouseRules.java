@@ -34,7 +34,7 @@ final class HouseRules {
             Map.entry("sequencer", Set.of("core", "codecs", "cluster")),
             Map.entry("storage", Set.of("core", "journal", "codecs")),
             Map.entry("replica", Set.of("core", "journal", "codecs", "storage", "cluster")),
-            Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
+            Map.entry("client", Set.of("core.access", "core.grant", "core.login", "core.registry", "codecs")),
             Map.entry("zookeeper", Set.of("core.grant", "client")),
             Map.entry("etcd", Set.of("core.grant", "client")),
             Map.entry(
