@@ -21,6 +21,7 @@ final class ReadinessTracker {
     private long unresponsiveMs;
     private long stalledMs;
     private long laggingMs;
+    private boolean hasCaughtUp;
 
     ReadinessTracker(final MaintenanceConfig config) {
         lagLengthMax = config.lagLengthMax();
@@ -34,6 +35,7 @@ final class ReadinessTracker {
         unresponsiveMs = 0;
         stalledMs = 0;
         laggingMs = 0;
+        hasCaughtUp = false;
         return NodeState.JOINING;
     }
 
@@ -43,7 +45,7 @@ final class ReadinessTracker {
      * @param committed the commit position
      * @param applied the position up to which the service has applied the log
      * @param dutyCycles the service's number of duty cycles
-     * @return {@code READY}, {@code LAGGING} or {@code STUCK}
+     * @return {@code READY}, {@code LAGGING} or {@code STUCK}; {@code JOINING} until it has been within the lag limit
      */
     NodeState onJoined(final long nowMs, final long committed, final long applied, final long dutyCycles) {
         final long stepMs = Math.min(STEP_MAX_MS, Math.max(0, nowMs - lastMs));
@@ -53,9 +55,13 @@ final class ReadinessTracker {
         laggingMs = committed - applied > lagLengthMax ? laggingMs + stepMs : 0;
         lastDutyCycles = dutyCycles;
         lastApplied = applied;
+        hasCaughtUp |= committed - applied <= lagLengthMax;
         if (unresponsiveMs >= stuckMs || stalledMs >= stuckMs) {
             return NodeState.STUCK;
         }
-        return laggingMs >= lagMs ? NodeState.LAGGING : NodeState.READY;
+        if (laggingMs >= lagMs) {
+            return NodeState.LAGGING;
+        }
+        return hasCaughtUp ? NodeState.READY : NodeState.JOINING;
     }
 }

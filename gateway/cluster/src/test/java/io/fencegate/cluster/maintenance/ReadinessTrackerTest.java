@@ -23,6 +23,14 @@ class ReadinessTrackerTest {
     }
 
     @Test
+    void aNodeThatJoinsFarBehindIsNotReadyBeforeItHasCaughtUp() {
+        look(100, 100);
+        tracker.onJoining(nowMs);
+        assertEquals(NodeState.JOINING, look(5000, 101));
+        assertEquals(NodeState.READY, look(5000, 4000));
+    }
+
+    @Test
     void aServiceWithoutALifeSignIsStuckAfterItsTimeAndNotBefore() {
         look(100, 100);
         for (long silentMs = STEP_MS; silentMs < CONFIG.stuckMs(); silentMs += STEP_MS) {
