@@ -1,9 +1,9 @@
 package io.fencegate.cluster;
 
 import io.aeron.CncFileDescriptor;
-import io.aeron.CommonContext;
 import io.aeron.cluster.RecordingLog;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.cluster.integrity.CommitMark;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
@@ -25,6 +25,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
@@ -45,7 +46,12 @@ import org.agrona.IoUtil;
  * <p>Not thread-safe.
  */
 final class NodeDirectories implements AutoCloseable {
-    private static final long DRIVER_TIMEOUT_MS = 10_000;
+    /** Three intervals of Aeron's default heartbeat, and sixty of a node's. */
+    private static final long DRIVER_SILENCE_MS = 3_000;
+
+    /** The names in a media driver's directory, of which a killed process can leave any. */
+    private static final Pattern DRIVER_FILE = Pattern.compile(
+            "publications|images|loss-report\\.dat|fencegate-gateway-errors\\.dat|[-\\w]+\\.(sock|wake)");
 
     private final Path directory;
     private final FileChannel lockFile;
@@ -247,7 +253,7 @@ final class NodeDirectories implements AutoCloseable {
             return;
         }
         final File cncFile = new File(directory, CncFileDescriptor.CNC_FILE);
-        if (!cncFile.exists()) {
+        if (!cncFile.exists() && !Stream.of(names).allMatch(DRIVER_FILE.asMatchPredicate())) {
             throw new IllegalArgumentException(
                     "aeronDirectory contains unrelated files and would be emptied at start-up: aeronDirectory="
                             + aeronDirectory + "; choose an empty directory");
@@ -262,7 +268,7 @@ final class NodeDirectories implements AutoCloseable {
         try {
             final long pid = CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc));
             final boolean isProcessAlive = ProcessHandle.of(pid).isPresent();
-            if (isProcessAlive && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, message -> {}, cnc)) {
+            if (isProcessAlive && DriverHeartbeat.advances(aeronDirectory, DRIVER_SILENCE_MS)) {
                 throw new DirectoryInUseException("the directory is in use by another media driver: aeronDirectory="
                         + aeronDirectory + " pid=" + pid);
             }

@@ -109,6 +109,37 @@ class SequencerNodeTest {
     }
 
     @Test
+    void theFilesOfAKilledDriverWithThisProcessIdAreReplaced() throws IOException {
+        final SequencerConfig config = config();
+        final Path cnc = config.aeronDirectory().resolve("cnc.dat");
+        final Path left = directory.resolve("left");
+        try (SequencerNode node =
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+            Await.until(node::isLeader);
+            Files.copy(cnc, left);
+        }
+        Files.createDirectories(config.aeronDirectory());
+        Files.move(left, cnc);
+
+        try (SequencerNode node =
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+            Await.until(node::isLeader);
+        }
+    }
+
+    @Test
+    void aHalfDeletedAeronDirectoryIsReplaced() throws IOException {
+        final SequencerConfig config = config();
+        Files.createDirectories(config.aeronDirectory().resolve("images"));
+        Files.createFile(config.aeronDirectory().resolve("driver.wake"));
+
+        try (SequencerNode node =
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
+            Await.until(node::isLeader);
+        }
+    }
+
+    @Test
     void anAeronDirectoryThatHoldsSomethingElseIsNotEmptied() throws IOException {
         final SequencerConfig config = config();
         final Path precious = Files.createDirectories(config.aeronDirectory()).resolve("thesis.txt");
