@@ -44,6 +44,32 @@ class DeletedMemoryTest {
     }
 
     @Test
+    void aServerThatHaltsFreesItsSharedMemoryAndNoOtherServers() throws Exception {
+        ready(start("driver", "--set=aeron.counters.buffer.length=1m"));
+        final List<String> others = driverDirectories();
+        final Spawned sequencer = ready(start("sequencer", "--nodes=1"));
+
+        delete("fencegate-sequencer-*/images");
+
+        assertLost(sequencer);
+        assertEquals(1, others.size());
+        assertEquals(others, driverDirectories());
+    }
+
+    @Test
+    @Tag("full")
+    void aGatewayThatHaltsLeavesItsDriverAndItsErrorLog() throws Exception {
+        ready(start("driver"));
+        final Spawned gateway = ready(start("gateway", "--floor=0"));
+
+        Files.delete(directory.resolve("data/journal/writer.lock"));
+
+        assertEquals(5, gateway.awaitExit(), gateway.err());
+        assertEquals("driver READY\n", call("", "health", "driver"));
+        assertTrue(call("", "stat", "gateway").contains("writer.lock"));
+    }
+
+    @Test
     void aDriverAndItsGatewayBothExit() throws Exception {
         final Spawned driver = ready(start("driver"));
         final Spawned gateway = ready(start("gateway", "--floor=0"));
@@ -103,6 +129,10 @@ class DeletedMemoryTest {
                 .directory(directory.resolve("memory").toFile())
                 .start();
         assertEquals(0, remove.waitFor());
+    }
+
+    private List<String> driverDirectories() {
+        return List.of(directory.resolve("memory").toFile().list((parent, name) -> !name.contains("witness")));
     }
 
     private void assertLost(final Spawned server) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.fencegate.app.launch;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.ServerLog;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,13 +11,15 @@ import org.slf4j.event.Level;
 
 /**
  * Halts this process after a fatal error. No other thread or shutdown hook can then write to a journal whose state is
- * unknown, and the next start recovers.
+ * unknown, and the next start recovers. It frees the process's shared memory first.
  *
  * <p>Thread-safe.
  */
 public final class ProcessHalt {
     private static final AtomicBoolean STOPPED = new AtomicBoolean();
     private static final List<Runnable> ON_DRIVER_LOST = new CopyOnWriteArrayList<>();
+
+    private static final List<Path> DIRECTORIES = new CopyOnWriteArrayList<>();
 
     private ProcessHalt() {}
 
@@ -32,6 +35,22 @@ public final class ProcessHalt {
         return () -> ON_DRIVER_LOST.remove(step);
     }
 
+    /** Has a halt remove a directory in shared memory that is not a media driver's. Closing cancels that. */
+    static AutoCloseable removeAtHalt(final Path directory) {
+        DIRECTORIES.add(directory);
+        return () -> DIRECTORIES.remove(directory);
+    }
+
+    /**
+     * Frees the shared memory of a process that is about to end without closing its components. Their failures no longer
+     * cause a halt.
+     */
+    static void abandon() {
+        STOPPED.set(true);
+        OwnDrivers.find().forEach(OwnDrivers::remove);
+        DIRECTORIES.forEach(OwnDrivers::remove);
+    }
+
     /**
      * Logs the reason on one line, and halts the process. Only the first call does so; later ones return.
      *
@@ -41,15 +60,30 @@ public final class ProcessHalt {
     public static void halt(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {
             try {
-                ServerLog.write(
-                        Level.ERROR,
-                        "stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
+                logErrorsAndReason("stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
                 if (exitCode == ExitCode.LOST) {
                     ON_DRIVER_LOST.forEach(Runnable::run);
                 }
             } finally {
-                Runtime.getRuntime().halt(exitCode.code());
+                freeAndHalt(exitCode.code());
             }
+        }
+    }
+
+    private static void freeAndHalt(final int status) {
+        try {
+            abandon();
+        } finally {
+            Runtime.getRuntime().halt(status);
+        }
+    }
+
+    /** The error logs go with the shared memory. The reason is the last line. */
+    private static void logErrorsAndReason(final String reason) {
+        try {
+            OwnDrivers.find().forEach(OwnDrivers::logErrors);
+        } finally {
+            ServerLog.write(Level.ERROR, reason);
         }
     }
 }

@@ -58,6 +58,7 @@ public final class ProxyCountersFile implements AutoCloseable {
                     components.add(lock);
                     final ProxyCountersFile counters =
                             components.add(new ProxyCountersFile(SharedMemory.of(configuration), directory, number));
+                    components.add(ProcessHalt.removeAtHalt(counters.file.getParent()));
                     components.addCounters(link(directory, number));
                     return counters;
                 }

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Ends a long-running command on SIGINT, SIGTERM or SIGHUP, or optionally at the end of standard input.
@@ -17,9 +16,13 @@ public final class ShutdownSignal implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 20;
     private static final int TERMINATED = 143;
 
+    /** A signal to the whole process group arrives twice if the parent forwards it too. */
+    private static final long DUPLICATE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicBoolean isSignalled = new AtomicBoolean();
+    private boolean isSignalled;
+    private long signalledNs;
 
     private ShutdownSignal() {}
 
@@ -82,12 +85,17 @@ public final class ShutdownSignal implements AutoCloseable {
     }
 
     /** The main thread closes the components. A watchdog halts the process if that takes too long. */
-    private void onSignal() {
+    private synchronized void onSignal() {
         // The end of standard input does not count as a first signal: a parent often closes it and signals too.
-        if (isSignalled.getAndSet(true)) {
-            // Unlike a halt, this runs the hook that removes an embedded driver's directory.
+        if (isSignalled) {
+            if (System.nanoTime() - signalledNs < DUPLICATE_NS) {
+                return;
+            }
+            ProcessHalt.abandon();
             Runtime.getRuntime().exit(TERMINATED);
         }
+        isSignalled = true;
+        signalledNs = System.nanoTime();
         requested.countDown();
         final Thread watchdog = new Thread(this::haltUnlessClosed, "end-of-role");
         watchdog.setDaemon(true);
@@ -97,6 +105,7 @@ public final class ShutdownSignal implements AutoCloseable {
     private void haltUnlessClosed() {
         try {
             if (!closed.await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                ProcessHalt.abandon();
                 Runtime.getRuntime().halt(TERMINATED);
             }
         } catch (final InterruptedException interrupted) {
