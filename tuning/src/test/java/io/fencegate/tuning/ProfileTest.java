@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What holds for every profile: a reason beside each setting, and a JVM that takes the arguments. */
@@ -73,6 +74,20 @@ class ProfileTest {
         assertFalse(jvm.output().toLowerCase(Locale.ROOT).contains("warning"), jvm::output);
     }
 
+    @ParameterizedTest
+    @CsvSource({"laptop, 400m, 200", "laptop, 8g, 512", "pinned, 400m, 200", "server, 400m, 200", "server, 8g, 1024"})
+    void theHeapFollowsTheMemoryLimit(
+            final String profile, final String limit, final long heapMib, @TempDir final Path directory)
+            throws Exception {
+        final Started jvm = start(
+                directory, List.of("-XX:MaxRAM=" + limit, "-XX:-AlwaysPreTouch", "-XX:+PrintFlagsFinal"), profile);
+
+        final String flags = jvm.output().replaceAll(" +", " ");
+        assertTrue(flags.contains(" MaxHeapSize = " + (heapMib << 20) + " "), flags);
+        assertTrue(
+                flags.contains(" InitialHeapSize = " + ((profile.equals("laptop") ? 64 : heapMib) << 20) + " "), flags);
+    }
+
     @Test
     void anArgumentThatTheJvmDoesNotKnowWouldBeNoticed(@TempDir final Path directory) throws Exception {
         final Started jvm = start(directory, "-XX:+NoSuchFlag", "laptop");
@@ -81,6 +96,12 @@ class ProfileTest {
 
     private static Started start(final Path directory, final String flag, final String profile)
             throws IOException, InterruptedException {
+        // Small, so that a heap touched whole at start does not disturb other tests; the last flag counts.
+        return start(directory, List.of("-Xms16m", "-Xmx64m", flag), profile);
+    }
+
+    private static Started start(final Path directory, final List<String> flags, final String profile)
+            throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + ROOT.resolve("tuning/jvm/required.args"));
@@ -88,8 +109,8 @@ class ProfileTest {
             command.add("@" + ROOT.resolve("tuning/jvm/required-from-24.args"));
         }
         command.add("@" + ROOT.resolve("tuning/profiles/" + profile + "/jvm.args"));
-        // Small, so that a heap touched whole at start does not disturb other tests; the last flag counts.
-        command.addAll(List.of("-Xms16m", "-Xmx64m", flag, "-version"));
+        command.addAll(flags);
+        command.add("-version");
         final Path output = directory.resolve("output");
         final Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

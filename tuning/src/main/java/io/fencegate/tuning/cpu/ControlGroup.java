@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** The CPU limits of this process's cgroup, version 1 or 2, and of its ancestors. */
+/** The CPU and memory limits of this process's cgroup, version 1 or 2, and of its ancestors. */
 public record ControlGroup(KernelFiles files) {
     private static final String ROOT = "/sys/fs/cgroup";
 
@@ -33,6 +34,17 @@ public record ControlGroup(KernelFiles files) {
                 .filter(text -> text.matches("\\d+ \\d+"))
                 .map(text -> text.split(" "))
                 .mapToDouble(parts -> Double.parseDouble(parts[0]) / Double.parseDouble(parts[1]))
+                .min();
+    }
+
+    /** Returns the tightest memory limit, in bytes; empty if there is none. */
+    public OptionalLong memoryLimit() {
+        // Without a limit, version 2 has "max", and version 1 a number of 19 digits.
+        return Stream.concat(
+                        directories("memory").map(directory -> read(directory, "memory.limit_in_bytes")),
+                        directories("").map(directory -> read(directory, "memory.max")))
+                .filter(text -> text.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
                 .min();
     }
 

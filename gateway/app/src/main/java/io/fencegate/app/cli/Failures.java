@@ -113,9 +113,22 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return text.toString();
     }
 
+    /** Adds the remedy to an error about a read-only file system, which a sandbox can cause on a writable disk. */
+    public static String withRemedy(final String message, final Terminal terminal) {
+        if (!message.contains("Read-only file system")) {
+            return message;
+        }
+        // systemd sets this variable for every unit.
+        return terminal.environment().containsKey("INVOCATION_ID")
+                ? message + "; if the unit has ProtectSystem=strict, run 'systemctl edit UNIT', and add the directory"
+                        + " to ReadWritePaths= under [Service]"
+                : message + "; in a container, mount a writable volume there";
+    }
+
     private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
         // Hide the secret: a misplaced connection string is quoted in errors like any other argument.
-        final String message = NameText.printable(URL_LOGIN.matcher(text).replaceAll("$1***@"));
+        final String message =
+                NameText.printable(URL_LOGIN.matcher(withRemedy(text, terminal)).replaceAll("$1***@"));
         final boolean isPrinted = json && details != null && tryPrint(details.put("message", message));
         if (json && !isPrinted) {
             final String line = new JsonObject()

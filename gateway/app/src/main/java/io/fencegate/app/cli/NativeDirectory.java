@@ -27,6 +27,18 @@ public final class NativeDirectory {
      * @param dataDirectories tried last, each by its nearest existing ancestor
      */
     public static void choose(final Map<String, String> environment, final Path... dataDirectories) {
+        chooseIfTemporaryIsUnusable(environment, dataDirectories);
+        // JNA prefers the home directory, which is the relative path "?" for a user without an entry in /etc/passwd.
+        if (!System.getProperty("user.home").startsWith("/") && System.getProperty("jna.tmpdir") == null) {
+            final String temporary = System.getProperty("java.io.tmpdir");
+            if (allowsExecution(Path.of(temporary))) {
+                System.setProperty("jna.tmpdir", temporary);
+            }
+        }
+    }
+
+    private static void chooseIfTemporaryIsUnusable(
+            final Map<String, String> environment, final Path... dataDirectories) {
         if (System.getProperty(JFFI_PROPERTY) != null
                 || allowsExecution(Path.of(System.getProperty("java.io.tmpdir")))) {
             return;

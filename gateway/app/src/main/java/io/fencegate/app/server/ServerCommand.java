@@ -3,6 +3,7 @@ package io.fencegate.app.server;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
@@ -16,6 +17,8 @@ import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.ServerEndpoints;
 import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.app.stat.ProcessMetrics;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.ControlGroup;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -70,7 +73,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             if (format == LogFormat.TEXT || output.json()) {
                 throw failed;
             }
-            ServerLog.write(Level.ERROR, failed.getMessage());
+            ServerLog.write(Level.ERROR, Failures.withRemedy(failed.getMessage(), terminal));
             return failed.exitCode().code();
         } finally {
             log.close();
@@ -82,6 +85,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             if (attached) {
                 shutdown.requestAtEndOf(terminal.in());
             }
+            checkHost(configuration);
             final Components components = new Components(shutdown::isRequested);
             try (ProcessMetrics metrics =
                             ProcessMetrics.start(configuration, options.directory(terminal), role, components);
@@ -90,6 +94,19 @@ public abstract class ServerCommand implements Callable<Integer> {
             }
         }
         ServerLog.writeLater(Level.INFO, role + " has stopped");
+    }
+
+    private void checkHost(final Configuration configuration) {
+        // For a user without an entry in /etc/passwd, the JVM's home directory is "?".
+        if (!options.directory(terminal).isAbsolute()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "there is no default data directory, because this user has no home directory;"
+                            + " pass --dir, or set XDG_STATE_HOME");
+        }
+        final ControlGroup group = new ControlGroup(new LinuxHost()::text);
+        ResourceLimits.check(configuration, role, group, Runtime.getRuntime().maxMemory())
+                .forEach(warning -> ServerLog.writeLater(Level.WARN, warning));
     }
 
     /**
