@@ -79,11 +79,23 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
         return Long.parseLong(load.call("first-write " + size.blocks().length()));
     }
 
+    /** The launcher creates its archive in the background, in a directory whose name ends in {@code .draft}. */
+    private static void awaitClassData() throws InterruptedException {
+        final Path cache = Path.of(System.getProperty("fencegate.home", ""), "gateway/app/target/class-data");
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLI_TIMEOUT_S);
+        while (Files.isDirectory(cache)
+                && cache.toFile().list((parent, name) -> name.endsWith(".draft")).length > 0
+                && System.nanoTime() - deadlineNs < 0) {
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
     private List<Measure> cli(final FencegateServer server, final String profile)
             throws IOException, InterruptedException {
         final Path directory = server.endpointsFile().getParent();
         // The first calls are not counted, because the launcher may have to create its class data archive.
         cliCycle(directory, "first", new LinkedHashMap<>());
+        awaitClassData();
         final Map<String, List<Double>> millis = new LinkedHashMap<>();
         int round = 0;
         do {

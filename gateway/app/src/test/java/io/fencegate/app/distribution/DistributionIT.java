@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +137,7 @@ class DistributionIT {
         Files.delete(classData);
         Files.write(classData, new byte[100]);
         assertEquals(first, shell.run("./fg --help 2>>errors", TIMEOUT_SECONDS));
+        awaitClassData();
         Files.setLastModifiedTime(home.resolve("lib/build.sha256"), FileTime.from(Instant.now()));
         assertEquals(first, shell.run("FENCEGATE_CACHE= ./fg --help 2>>errors", TIMEOUT_SECONDS));
         assertEquals(first, shell.run("FENCEGATE_CACHE=/proc/none ./fg --help 2>>errors", TIMEOUT_SECONDS));
@@ -156,7 +158,14 @@ class DistributionIT {
         return directory.resolve("a cache");
     }
 
+    private void awaitClassData() {
+        Await.slowlyUntil(
+                () -> cache().toFile().list((parent, name) -> name.endsWith(".draft")).length == 0,
+                () -> "the class data is not complete");
+    }
+
     private Path classData() throws IOException {
+        awaitClassData();
         try (Stream<Path> files = Files.list(cache())) {
             final List<Path> all = files.toList();
             assertEquals(1, all.size(), all.toString());

@@ -103,6 +103,28 @@ class HostConditionsIT {
         """, "unshare", "-n"));
     }
 
+    @Test
+    @Tag("full")
+    void aServerThatRunsOutOfHeapFreesItsSharedMemory() throws Exception {
+        assertEquals("3\n", run("""
+        mkdir memory
+        FENCEGATE_JVM_ARGS='-Xms12m -Xmx12m' fencegate up --set "memory.directory=$PWD/memory" >&2 || echo $?
+        ls memory
+        """));
+    }
+
+    @Test
+    @Tag("full")
+    void aReadOnlyDirectoryIsReportedWithTheRemedy() throws Exception {
+        assumeNamespace("-m");
+        assertEquals("2\n", run("""
+        mkdir volume
+        mount -t tmpfs -o ro none volume
+        INVOCATION_ID=1 fencegate up --nodes 1 --set "journal.directory=$PWD/volume/journal" || echo $?
+        grep -q 'volume/journal.*ReadWritePaths=' log
+        """, "unshare", "-m"));
+    }
+
     private void assumeNamespace(final String kind) throws Exception {
         assumeTrue(
                 Tool.exists("unshare")

@@ -26,7 +26,7 @@ class IncidentPageIT {
         final Page page = Page.read(Packages.root().resolve("docs/incident.md"));
         assertTrue(page.steps().size() >= 7, "steps=" + page.steps().size());
 
-        try (Shell shell = Shell.open(desk, directory.resolve("tools"), Map.of())) {
+        try (Shell shell = Shell.open(desk, directory.resolve("tools"), Map.of("FENCEGATE_CACHE", ""))) {
             shell.run(
                     "tar xzf '" + Packages.tarball() + "'; PATH=$PWD/" + Packages.name() + "/bin:$PATH",
                     STEP_TIMEOUT_SECONDS);

@@ -39,7 +39,7 @@ class WalkThroughIT {
         assertTrue(page.steps().size() >= 7, "steps=" + page.steps().size());
         final Path home = desk.resolve(Packages.name());
 
-        try (Shell shell = Shell.open(desk, directory.resolve("tools"), Map.of())) {
+        try (Shell shell = Shell.open(desk, directory.resolve("tools"), Map.of("FENCEGATE_CACHE", ""))) {
             for (final Page.Step step : page.steps()) {
                 final List<String> printed = withoutChance(shell.run(step.commands(), STEP_TIMEOUT_SECONDS));
                 assertTrue(

@@ -3,7 +3,9 @@ package io.fencegate.app.launch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ class LauncherTest {
     @TempDir
     private Path directory;
 
+    private List<String> wrapper = List.of();
     private Path home;
     private Path tools;
     private Path elsewhere;
@@ -344,6 +347,49 @@ class LauncherTest {
         assertTrue(Files.exists(key));
     }
 
+    @Test
+    void noCommandWaitsForTheClassDataAndNoServiceCreatesIt() throws Exception {
+        final Path cache = directory.resolve("cache");
+        final Path gate = directory.resolve("gate");
+        final Map<String, String> variables = Map.of("FENCEGATE_CACHE", cache.toString());
+        tool("java", """
+                for a in "$@"; do case $a in
+                    -XX:DumpLoadedClassList=*)
+                        until [ -e '%s' ] || [ ! -d '%s' ]; do sleep 0.05; done; : >"${a#*=}" ;;
+                    -XX:SharedArchiveFile=*/archive) echo classes >"${a#*=}" ;;
+                    *) printf '<%%s>\\n' "$a" ;;
+                esac; done""".formatted(gate, cache));
+
+        assertEquals(0, launch(List.of("gateway"), variables).exitCode());
+        assertFalse(Files.exists(cache));
+
+        final Run first = launch(List.of("read", "x"), variables);
+        assertEquals(0, first.exitCode(), first.err());
+        assertFalse(first.out().contains("SharedArchiveFile"), first.out());
+
+        Files.createFile(gate);
+        Await.slowlyUntil(
+                () -> String.join(" ", cache.toFile().list()).matches("[-\\d]+-8"), () -> "no archive in " + cache);
+        assertTrue(launch(List.of("gateway"), variables).out().contains("-XX:SharedArchiveFile=" + cache));
+    }
+
+    @Test
+    void asProcess1ItStopsAJvmThatHasNoHandlersYet() throws Exception {
+        wrapper = List.of("/usr/bin/unshare", "--map-root-user", "--pid", "--kill-child");
+        assumeTrue(
+                Files.isExecutable(Path.of(wrapper.get(0)))
+                        && launch(List.of("read", "x")).exitCode() == 0,
+                "SKIPPED: this user cannot create a PID namespace");
+
+        tool("java", "kill -TERM 1; exec sleep 3600");
+        assertEquals(143, launch(List.of("gateway")).exitCode());
+
+        tool("java", "trap 'echo stopped; exit 7' TERM; kill -INT 1; while :; do sleep 0.05; done");
+        final Run handled = launch(List.of("gateway"));
+        assertEquals(7, handled.exitCode(), handled.err());
+        assertEquals("stopped\n", handled.out());
+    }
+
     private void copyTuning() throws IOException {
         final Path source = SCRIPT.resolveSibling("tuning/jvm");
         for (final String file : List.of("required.args", "required-from-24.args", "command.args")) {
@@ -375,7 +421,8 @@ class LauncherTest {
 
     private Run launch(final Path script, final List<String> args, final Map<String, String> variables)
             throws Exception {
-        final List<String> command = new ArrayList<>(List.of("/bin/sh", script.toString()));
+        final List<String> command = new ArrayList<>(wrapper);
+        command.addAll(List.of("/bin/sh", script.toString()));
         command.addAll(args);
         final Path out = Files.createTempFile(directory, "out", "");
         final Path err = Files.createTempFile(directory, "err", "");
@@ -387,6 +434,7 @@ class LauncherTest {
         builder.environment().clear();
         builder.environment().put("PATH", tools.toString());
         builder.environment().put("LC_ALL", "C.UTF-8");
+        builder.environment().put("FENCEGATE_CACHE", "");
         builder.environment().putAll(variables);
         final Process process = builder.start();
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
