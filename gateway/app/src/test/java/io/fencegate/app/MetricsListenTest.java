@@ -69,11 +69,11 @@ class MetricsListenTest {
     @Tag("full")
     void aMemberIsReadyOnlyInAQuorum() throws Exception {
         final String members = members("gateway", MemberConfig.PORTS);
-        try (Spawned first = start("gateway", "--node=0", "--floor=0", members)) {
+        try (Spawned first = member(0, members)) {
             await(first, "/health/live", "200 gateway node0 WAITING");
             assertEquals("503 gateway node0 WAITING", get(first, "/health/ready"));
-            try (Spawned second = start("gateway", "--node=1", members);
-                    Spawned third = start("gateway", "--node=2", members)) {
+            try (Spawned second = member(1, members);
+                    Spawned third = member(2, members)) {
                 await(ready(first), "/health/ready", "200 gateway node0 READY");
                 await(ready(second), "/health/ready", "200 gateway node1 READY");
                 await(ready(third), "/health/ready", "200 gateway node2 READY");
@@ -100,6 +100,10 @@ class MetricsListenTest {
         return IntStream.range(0, 3)
                 .mapToObj(node -> "localhost:" + (first + node * ports))
                 .collect(Collectors.joining(",", "--set=" + role + ".members=", ""));
+    }
+
+    private Spawned member(final int node, final String members) throws IOException {
+        return start("gateway", "--node=" + node, "--floor=0", members, "--set=journal.durability=replicated");
     }
 
     private Spawned start(final String... args) throws IOException {
