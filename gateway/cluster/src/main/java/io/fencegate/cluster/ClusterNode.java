@@ -32,8 +32,6 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -106,35 +104,24 @@ public final class ClusterNode implements AutoCloseable {
      */
     public static ClusterNode launch(
             final NodeConfig config, final HostedService service, final NodeListener listener) {
-        return launchAll(List.of(config), List.of(service), listener).get(0);
+        try (NodeLauncher launcher = new NodeLauncher(List.of(config))) {
+            return launcher.launch(0, service, listener);
+        }
     }
 
-    /**
-     * Starts several members of one cluster, and throws as {@link #launch} does. If they are all its members, they need
-     * no status exchange before they vote.
-     *
-     * @param configs the nodes' configurations, ordered by member ID
-     * @param services one service for each configuration
-     * @param listener notified when a node fails
-     * @return the running nodes; the caller must close them
-     */
-    public static List<ClusterNode> launchAll(
-            final List<NodeConfig> configs, final List<? extends HostedService> services, final NodeListener listener) {
-        final List<NodeDirectories> directories = new ArrayList<>();
-        final List<ClusterNode> nodes = new ArrayList<>();
+    /** Starts a node in directories that it then owns, also if it fails. */
+    static ClusterNode launch(
+            final NodeConfig config,
+            final NodeDirectories directories,
+            final boolean isMembershipConfirmed,
+            final HostedService service,
+            final NodeListener listener) {
+        final ClusterNode node = new ClusterNode(config, directories, service, listener);
         try {
-            configs.forEach(config -> directories.add(NodeDirectories.open(config)));
-            final boolean isMembershipConfirmed =
-                    configs.size() == configs.get(0).members().size() && NodeDirectories.confirmMembership(directories);
-            for (int i = 0; i < configs.size(); i++) {
-                nodes.add(new ClusterNode(configs.get(i), directories.get(i), services.get(i), listener));
-                nodes.get(i).start(isMembershipConfirmed);
-            }
-            return List.copyOf(nodes);
+            node.start(isMembershipConfirmed);
+            return node;
         } catch (final Throwable t) {
-            Collections.reverse(nodes);
-            CloseHelper.quietCloseAll(nodes);
-            CloseHelper.quietCloseAll(directories);
+            CloseHelper.quietCloseAll(node, directories);
             throw t;
         }
     }
@@ -160,6 +147,11 @@ public final class ClusterNode implements AutoCloseable {
     /** {@return whether the node has failed or is being closed} */
     boolean isStopped() {
         return isStopped.get();
+    }
+
+    /** Returns whether the node has been ready at any time since its launch. */
+    boolean hasBeenReady() {
+        return maintenance.hasBeenReady();
     }
 
     /** Wakes the consensus thread, for example after an offer to IPC ingress. Does not allocate. */

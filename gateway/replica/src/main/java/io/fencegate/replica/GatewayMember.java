@@ -4,7 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeListener.Reason;
-import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.membership.LogPositions;
@@ -16,8 +16,6 @@ import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.agrona.CloseHelper;
 
 /**
  * A member of a replicated gateway running in this process, with its own media driver. If its journal or its Raft
@@ -27,24 +25,21 @@ import org.agrona.CloseHelper;
  * <p>Thread-safe.
  */
 public final class GatewayMember implements AutoCloseable {
-    /** Restarts in a row, without the member becoming ready in between, after which it gives up. */
-    private static final int RESTARTS_MAX = 5;
-
     private final MemberConfig config;
     private final NodeListener listener;
     private final Runnable onDriverLaunched;
     private final int memberId;
-    private volatile HostedReplica replica;
-    private volatile boolean isClosed;
-    private Run run;
+    private final NodeSupervisor<HostedReplica> supervisor;
+
+    /** Guarded by the supervisor. */
     private String journalDefect;
-    private int restarts;
 
     private GatewayMember(final MemberConfig config, final NodeListener listener, final Runnable onDriverLaunched) {
         this.config = config;
         this.listener = listener;
         this.onDriverLaunched = onDriverLaunched;
         memberId = config.node().memberId();
+        supervisor = new NodeSupervisor<>(config.node(), new Reports(), new Repairs());
     }
 
     /**
@@ -74,13 +69,8 @@ public final class GatewayMember implements AutoCloseable {
     public static GatewayMember launch(
             final MemberConfig config, final NodeListener listener, final Runnable onDriverLaunched) {
         final GatewayMember member = new GatewayMember(config, listener, onDriverLaunched);
-        try {
-            member.start();
-            return member;
-        } catch (final RuntimeException e) {
-            CloseHelper.quietClose(member);
-            throw e;
-        }
+        member.supervisor.start(member::launchReplica);
+        return member;
     }
 
     /** {@return this member's ID, counted from 0} */
@@ -90,12 +80,12 @@ public final class GatewayMember implements AutoCloseable {
 
     /** {@return whether its node and media driver are up; false while it restarts them, and after closing} */
     public boolean isRunning() {
-        return replica != null;
+        return supervisor.running() != null;
     }
 
     /** {@return whether the member has joined its cluster and, if not, why} */
     public NodeState state() {
-        final HostedReplica running = replica;
+        final HostedReplica running = supervisor.running();
         if (running == null) {
             return NodeState.WAITING;
         }
@@ -105,67 +95,40 @@ public final class GatewayMember implements AutoCloseable {
 
     /** {@return whether this member decides requests, which may be out of date during a partition} */
     public boolean isLeader() {
-        final HostedReplica running = replica;
+        final HostedReplica running = supervisor.running();
         return running != null && running.replicaService().isServing();
     }
 
     /** {@return the position of the last record in this member's journal, or 0 while that is not open} */
     public long position() {
-        final HostedReplica running = replica;
+        final HostedReplica running = supervisor.running();
         return running == null ? 0 : running.replicaService().position();
     }
 
     /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */
     LogPositions log() {
-        final HostedReplica running = replica;
+        final HostedReplica running = supervisor.running();
         return running == null ? LogPositions.EMPTY : running.node().log();
     }
 
     /** Stops the member. If it leads, the others elect a new leader without waiting for a timeout. */
     @Override
     public void close() {
-        isClosed = true;
-        stop();
+        supervisor.close();
     }
 
-    private synchronized void start() {
-        run = new Run();
+    private HostedReplica launchReplica(final NodeListener run) {
         try {
-            replica = HostedReplica.launch(config, run, journalDefect);
+            final HostedReplica replica = HostedReplica.launch(config, run, journalDefect);
             journalDefect = null;
-            onDriverLaunched.run();
+            return replica;
         } catch (final DamagedDirectoryException damaged) {
             run.onStopped(
                     memberId,
                     Reason.FILE_DAMAGED,
                     "member " + memberId + " cannot start: " + damaged.getMessage(),
                     null);
-        }
-    }
-
-    private synchronized void stop() {
-        final HostedReplica running = replica;
-        replica = null;
-        run.hasEnded.set(true);
-        CloseHelper.close(running);
-    }
-
-    private synchronized void restart(final Runnable repair) {
-        try {
-            restarts = replica != null && replica.hasBeenReady() ? 1 : restarts + 1;
-            if (restarts > RESTARTS_MAX) {
-                throw new IllegalStateException("it failed again after each of " + RESTARTS_MAX + " restarts");
-            }
-            CloseHelper.quietClose(this::stop);
-            if (!isClosed) {
-                repair.run();
-            }
-            if (!isClosed) {
-                start();
-            }
-        } catch (final RuntimeException e) {
-            listener.onStopped(
-                    memberId, Reason.COMPONENT_LOST, "member " + memberId + " cannot rebuild: " + e.getMessage(), e);
+            return null;
         }
     }
 
@@ -191,68 +154,59 @@ public final class GatewayMember implements AutoCloseable {
         return new MemberJournalFiles(config.gateway().journal().directory());
     }
 
-    /** Returns the repair for a failure, or null if the member cannot repair it. */
-    private Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
-        final boolean isLogWrong = cause instanceof DivergedJournalException diverged && diverged.isLogWrong();
-        if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
-            return () -> new RaftDirectoryRepair(config, listener, () -> isClosed).run(message);
+    /** The failures that a member repairs by itself. */
+    private final class Repairs implements NodeSupervisor.Policy<HostedReplica> {
+        @Override
+        public HostedReplica launch(final NodeListener run) {
+            return launchReplica(run);
         }
-        if (reason == Reason.RESTART_REQUIRED) {
-            return () -> listener.onProgress(memberId, message);
-        }
-        if (cause instanceof DivergedJournalException diverged && diverged.rewindPosition() > 0) {
-            return () -> rewindJournal(diverged);
-        }
-        if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
-            return () -> replaceJournal(cause.getMessage());
-        }
-        return null;
-    }
-
-    private void report(final Reason reason, final String message, final Throwable cause) {
-        final boolean isUnfit = cause instanceof UnfitMemberException
-                || cause instanceof FenceLimitsException
-                || cause instanceof SealKeyMissingException
-                || cause instanceof ScopeMismatchException
-                || cause instanceof JournalInUseException
-                || cause instanceof RegistrationException;
-        if (isUnfit) {
-            listener.onStopped(memberId, Reason.CONFIGURATION, "member " + memberId + ": " + cause.getMessage(), null);
-        } else {
-            listener.onStopped(
-                    memberId, cause instanceof AeronException ? Reason.COMPONENT_LOST : reason, message, cause);
-        }
-    }
-
-    /** Handles the first failure of one run. Later ones are only consequences of closing that run. */
-    private final class Run implements NodeListener {
-        private final AtomicBoolean hasEnded = new AtomicBoolean();
 
         @Override
-        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
-            if (isClosed || !hasEnded.compareAndSet(false, true)) {
-                return;
+        public void onLaunched() {
+            onDriverLaunched.run();
+        }
+
+        @Override
+        public Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
+            final boolean isLogWrong = cause instanceof DivergedJournalException diverged && diverged.isLogWrong();
+            if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
+                return () -> new RaftDirectoryRepair(config, supervisor).run(message);
             }
-            final Runnable repair = repairOf(reason, message, cause);
-            if (repair == null) {
-                report(reason, message, cause);
+            if (reason == Reason.RESTART_REQUIRED) {
+                return () -> listener.onProgress(memberId, message);
+            }
+            if (cause instanceof DivergedJournalException diverged && diverged.rewindPosition() > 0) {
+                return () -> rewindJournal(diverged);
+            }
+            if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
+                return () -> replaceJournal(cause.getMessage());
+            }
+            return null;
+        }
+    }
+
+    /** Gives the other failures the reasons that the member's listener expects. */
+    private final class Reports implements NodeListener {
+        @Override
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            final boolean isUnfit = cause instanceof UnfitMemberException
+                    || cause instanceof FenceLimitsException
+                    || cause instanceof SealKeyMissingException
+                    || cause instanceof ScopeMismatchException
+                    || cause instanceof JournalInUseException
+                    || cause instanceof RegistrationException;
+            if (isUnfit) {
+                listener.onStopped(
+                        memberId, Reason.CONFIGURATION, "member " + memberId + ": " + cause.getMessage(), null);
             } else {
-                // Through a factory, because this thread may be pinned, and the next run would inherit its core.
-                final Thread thread = config.node()
-                        .threading()
-                        .factories()
-                        .apply(ClusterThread.MAINTENANCE)
-                        .newThread(() -> restart(repair));
-                thread.setName("gw-" + memberId + "-restart");
-                thread.start();
+                listener.onStopped(
+                        memberId, cause instanceof AeronException ? Reason.COMPONENT_LOST : reason, message, cause);
             }
         }
 
         @Override
         public void onProgress(final int member, final String message) {
-            if (!hasEnded.get()) {
-                listener.onProgress(member, message);
-            }
+            listener.onProgress(member, message);
         }
     }
 }

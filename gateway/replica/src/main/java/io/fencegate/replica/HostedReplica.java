@@ -8,15 +8,15 @@ import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
-import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.cluster.quorum.Confirmations;
+import io.fencegate.cluster.quorum.QuorumState;
+import io.fencegate.cluster.quorum.StaleLeaderFilter;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.replica.quorum.Confirmations;
-import io.fencegate.replica.quorum.QuorumState;
-import io.fencegate.replica.quorum.StaleLeaderFilter;
 import io.fencegate.replica.service.DiskWatch;
 import io.fencegate.replica.service.LogAuthenticator;
 import io.fencegate.replica.service.MemberContext;
@@ -29,14 +29,13 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 /** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
-final class HostedReplica implements HostedService, AutoCloseable {
+final class HostedReplica implements HostedService, NodeSupervisor.Run {
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;
     private final MemberContext memberContext;
     private final ReplicaService service;
     private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
-    private volatile boolean hasBeenReady;
 
     private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
@@ -74,12 +73,9 @@ final class HostedReplica implements HostedService, AutoCloseable {
         }
     }
 
-    ClusterNode node() {
+    @Override
+    public ClusterNode node() {
         return node;
-    }
-
-    boolean hasBeenReady() {
-        return hasBeenReady;
     }
 
     ReplicaService replicaService() {
@@ -157,11 +153,6 @@ final class HostedReplica implements HostedService, AutoCloseable {
     @Override
     public boolean isBootstrapped() {
         return service.isOpen() && (service.isServing() || !node.isLeader());
-    }
-
-    @Override
-    public void onMaintenanceTick() {
-        hasBeenReady |= node.state() == NodeState.READY;
     }
 
     @Override

@@ -1,50 +1,28 @@
 package io.fencegate.replica;
 
-import io.fencegate.cluster.ClusterNode;
-import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.journal.JournalRole;
-import io.fencegate.replica.state.SetAsideRule;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
- * Sets a stopped member's Raft directory aside, once {@link SetAsideRule} allows it.
+ * Sets a stopped member's Raft directory aside, once enough of its peers respond on their TCP ports.
  *
  * @param config the member's configuration
- * @param listener receives notices
- * @param isClosed ends the wait
+ * @param supervisor has stopped the member
  */
-record RaftDirectoryRepair(MemberConfig config, NodeListener listener, BooleanSupplier isClosed) {
-    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
+record RaftDirectoryRepair(MemberConfig config, NodeSupervisor<HostedReplica> supervisor) {
     /** Blocks until the directory is set aside, or the member is closed. */
     void run(final String cause) {
-        final int memberId = config.node().memberId();
         final OptionalLong clusterId = findClusterId();
-        boolean hasReported = false;
-        while (clusterId.isEmpty() || !mayGiveUpLog(clusterId.getAsLong())) {
-            if (!hasReported) {
-                hasReported = true;
-                listener.onProgress(memberId, cause + "; it keeps its Raft directory unchanged" + advice(clusterId));
-            }
-            if (isClosed.getAsBoolean()) {
-                return;
-            }
-            LockSupport.parkNanos(RETRY_NS);
-        }
-        final Path aside = ClusterNode.setAside(directory());
-        listener.onProgress(memberId, cause + "; moved its Raft directory to " + aside + " to copy the log again");
-    }
-
-    private boolean mayGiveUpLog(final long clusterId) {
-        return SetAsideRule.mayGiveUpLog(
-                HostedReplica.peersOf(config, clusterId).countRunning(),
-                config.node().members().size());
+        supervisor.setAside(
+                cause,
+                () -> clusterId.isEmpty()
+                        ? 0
+                        : HostedReplica.peersOf(config, clusterId.getAsLong()).countRunning(),
+                advice(clusterId));
     }
 
     private String advice(final OptionalLong clusterId) {

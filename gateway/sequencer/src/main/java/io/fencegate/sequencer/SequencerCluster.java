@@ -149,7 +149,31 @@ public final class SequencerCluster implements AutoCloseable {
             final List<SequencerConfig> configs,
             final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return start(configs, config -> HostedSequencer.leaseTable(config, listener), idleDecorator, listener);
+        return start(
+                configs,
+                config -> HostedSequencer.leaseTable(config, listener),
+                idleDecorator,
+                SelfRepair.NONE,
+                listener);
+    }
+
+    /**
+     * Internal: starts a cluster with a log budget.
+     *
+     * @param configs the configurations of all nodes, ordered by member ID
+     * @param repair the log budget of every node
+     * @param listener notified of a failure that a node cannot repair
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
+     */
+    public static SequencerCluster launchRepairing(
+            final List<SequencerConfig> configs, final SelfRepair repair, final StopListener listener) {
+        return start(
+                configs,
+                config -> HostedSequencer.leaseTable(config, listener),
+                UnaryOperator.identity(),
+                repair,
+                listener);
     }
 
     /**
@@ -167,7 +191,7 @@ public final class SequencerCluster implements AutoCloseable {
             final Supplier<? extends ClusteredService> services,
             final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return start(configs, config -> otherService(config, services.get()), idleDecorator, listener);
+        return start(configs, config -> otherService(config, services.get()), idleDecorator, SelfRepair.NONE, listener);
     }
 
     private static SequencerCluster launchOnFreePorts(
@@ -197,10 +221,10 @@ public final class SequencerCluster implements AutoCloseable {
             final List<SequencerConfig> configs,
             final Function<SequencerConfig, HostedSequencer> hosted,
             final UnaryOperator<IdleStrategy> idleDecorator,
+            final SelfRepair repair,
             final StopListener listener) {
         return new SequencerCluster(
-                configs.get(0).members(),
-                SequencerNode.launchAll(configs.stream().map(hosted).toList(), idleDecorator, listener));
+                configs.get(0).members(), SequencerNode.launchAll(configs, hosted, idleDecorator, repair, listener));
     }
 
     /** {@return the endpoints that clients connect to, in the form {@code 0=host:port,1=host:port}} */

@@ -238,12 +238,13 @@ public record SequencerConfig(
     }
 
     /** The settings of the cluster node that hosts the sequencer. */
-    NodeConfig toNodeConfig(final UnaryOperator<IdleStrategy> idleDecorator) {
+    NodeConfig toNodeConfig(final UnaryOperator<IdleStrategy> idleDecorator, final long logBudget) {
         return new NodeConfig(
                 ROLE,
                 memberId,
                 MemberEndpoints.addresses(members),
-                new StorageConfig(directory(), aeronDirectory(), storage.fileSyncLevel(), storage.segmentLength()),
+                new StorageConfig(directory(), aeronDirectory(), storage.fileSyncLevel(), storage.segmentLength())
+                        .fittedTo(logBudget),
                 timings.toCluster(),
                 new ThreadingConfig(load.idleMode().policy(), load.threads().compose(NodeThread::of), idleDecorator),
                 new MaintenanceConfig(
@@ -251,6 +252,7 @@ public record SequencerConfig(
                         upkeep.lagLengthMax(),
                         upkeep.lagMs(),
                         upkeep.stuckMs(),
-                        upkeep.silenceMs()));
+                        upkeep.silenceMs(),
+                        logBudget));
     }
 }

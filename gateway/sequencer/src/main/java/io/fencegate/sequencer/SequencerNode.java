@@ -1,8 +1,9 @@
 package io.fencegate.sequencer;
 
+import io.aeron.Aeron;
 import io.aeron.cluster.service.ClusteredService;
-import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.NodeLauncher;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.LogPositions;
@@ -11,9 +12,12 @@ import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.muster.LogExtent;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -23,12 +27,10 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Launch and close it on one thread. Any thread may call the accessors.
  */
 public final class SequencerNode implements AutoCloseable {
-    private final ClusterNode node;
-    private final SequencerCounters counters;
+    private final SequencerRepairs runs;
 
-    private SequencerNode(final ClusterNode node, final SequencerCounters counters) {
-        this.node = node;
-        this.counters = counters;
+    private SequencerNode(final SequencerRepairs runs) {
+        this.runs = runs;
     }
 
     /**
@@ -45,8 +47,7 @@ public final class SequencerNode implements AutoCloseable {
      * @throws RuntimeException if a component fails to start; those already started are closed
      */
     public static SequencerNode launch(final SequencerConfig config, final StopListener listener) {
-        return launchAll(List.of(HostedSequencer.leaseTable(config, listener)), UnaryOperator.identity(), listener)
-                .get(0);
+        return launch(config, config.members().get(config.memberId()).host(), SelfRepair.NONE, listener);
     }
 
     /**
@@ -60,8 +61,28 @@ public final class SequencerNode implements AutoCloseable {
      */
     public static SequencerNode launch(
             final SequencerConfig config, final String bindHost, final StopListener listener) {
-        final NodeConfig node = config.toNodeConfig(UnaryOperator.identity()).boundTo(bindHost);
-        return launchAll(List.of(node), List.of(HostedSequencer.leaseTable(config, listener)), listener)
+        return launch(config, bindHost, SelfRepair.NONE, listener);
+    }
+
+    /**
+     * Internal: like {@link #launch(SequencerConfig, String, StopListener)}, with a log budget.
+     *
+     * @param config the node's configuration
+     * @param bindHost the local address on which it binds its ports
+     * @param repair the log budget
+     * @param listener notified of a failure that the node cannot repair
+     * @return the running node; the caller must close it
+     */
+    public static SequencerNode launch(
+            final SequencerConfig config, final String bindHost, final SelfRepair repair, final StopListener listener) {
+        final NodeConfig node = config.toNodeConfig(UnaryOperator.identity(), repair.logBudget())
+                .boundTo(bindHost);
+        return launchAll(
+                        List.of(config),
+                        List.of(node),
+                        own -> HostedSequencer.leaseTable(own, listener),
+                        repair,
+                        listener)
                 .get(0);
     }
 
@@ -72,31 +93,57 @@ public final class SequencerNode implements AutoCloseable {
             final SequencerCounters counters,
             final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return launchAll(List.of(new HostedSequencer(config, service, counters)), idleDecorator, listener)
+        return launchAll(
+                        List.of(config),
+                        own -> new HostedSequencer(own, service, counters),
+                        idleDecorator,
+                        SelfRepair.NONE,
+                        listener)
                 .get(0);
     }
 
-    /** Starts a node for each service. */
+    /** Starts a node for each configuration. {@code services} is called for each launch and restart. */
     static List<SequencerNode> launchAll(
-            final List<HostedSequencer> services,
+            final List<SequencerConfig> configs,
+            final Function<SequencerConfig, HostedSequencer> services,
             final UnaryOperator<IdleStrategy> idleDecorator,
+            final SelfRepair repair,
             final StopListener listener) {
-        final List<NodeConfig> configs = services.stream()
-                .map(service -> service.config().toNodeConfig(idleDecorator))
+        final List<NodeConfig> nodeConfigs = configs.stream()
+                .map(config -> config.toNodeConfig(idleDecorator, repair.logBudget()))
                 .toList();
-        return launchAll(configs, services, listener);
+        return launchAll(configs, nodeConfigs, services, repair, listener);
     }
 
     private static List<SequencerNode> launchAll(
-            final List<NodeConfig> configs, final List<HostedSequencer> services, final StopListener listener) {
+            final List<SequencerConfig> configs,
+            final List<NodeConfig> nodeConfigs,
+            final Function<SequencerConfig, HostedSequencer> services,
+            final SelfRepair repair,
+            final StopListener listener) {
+        final List<SequencerNode> nodes = new ArrayList<>();
+        try (NodeLauncher launcher = open(nodeConfigs)) {
+            for (int i = 0; i < configs.size(); i++) {
+                final SequencerConfig config = configs.get(i);
+                final SequencerRepairs runs = new SequencerRepairs(
+                        nodeConfigs.get(i), () -> services.apply(config), repair, new StopListenerAdapter(listener));
+                nodes.add(new SequencerNode(runs));
+                runs.start(launcher, i);
+            }
+            return List.copyOf(nodes);
+        } catch (final Throwable t) {
+            Collections.reverse(nodes);
+            CloseHelper.quietCloseAll(nodes);
+            if (t instanceof CorruptFileException corrupt) {
+                throw StopListenerAdapter.damaged(corrupt);
+            }
+            throw t;
+        }
+    }
+
+    private static NodeLauncher open(final List<NodeConfig> configs) {
         try {
-            final List<ClusterNode> nodes = ClusterNode.launchAll(configs, services, new StopListenerAdapter(listener));
-            return IntStream.range(0, nodes.size())
-                    .mapToObj(
-                            i -> new SequencerNode(nodes.get(i), services.get(i).counters()))
-                    .toList();
-        } catch (final CorruptFileException corrupt) {
-            throw StopListenerAdapter.damaged(corrupt);
+            return new NodeLauncher(configs);
         } catch (final DirectoryInUseException inUse) {
             throw new SequencerInUseException(inUse.getMessage());
         }
@@ -104,22 +151,36 @@ public final class SequencerNode implements AutoCloseable {
 
     /** {@return this node's member ID, counted from 0} */
     public int memberId() {
-        return node.memberId();
+        return runs.latest().node().memberId();
     }
 
     /** {@return whether this node considers itself the leader, which may be out of date during a partition} */
     public boolean isLeader() {
-        return node.isLeader();
+        final HostedSequencer running = runs.supervisor().running();
+        return running != null && running.node().isLeader();
     }
 
     /** {@return the current Raft leadership term, or a negative value before the first term and after closing} */
     public long leadershipTerm() {
-        return node.leadershipTerm();
+        final HostedSequencer running = runs.supervisor().running();
+        return running == null ? Aeron.NULL_VALUE : running.node().leadershipTerm();
     }
 
     /** {@return the result of the node's latest readiness check} */
     public Readiness readiness() {
-        return Readiness.ofCode(node.state().code());
+        final HostedSequencer running = runs.supervisor().running();
+        return running == null
+                ? Readiness.WAITING
+                : Readiness.ofCode(running.node().state().code());
+    }
+
+    /**
+     * Internal: returns whether the node's media driver is up.
+     *
+     * @return false while the node restarts, and after closing
+     */
+    public boolean isRunning() {
+        return runs.supervisor().running() != null;
     }
 
     /**
@@ -128,7 +189,7 @@ public final class SequencerNode implements AutoCloseable {
      * @return the latest sample, by default at most about a second old
      */
     public LogExtent log() {
-        final LogPositions log = node.log();
+        final LogPositions log = runs.latest().node().log();
         return new LogExtent(log.start(), log.end(), log.committed(), log.snapshotNewest(), log.snapshotSecond());
     }
 
@@ -138,12 +199,12 @@ public final class SequencerNode implements AutoCloseable {
      * @return the live counters
      */
     public SequencerCounters counters() {
-        return counters;
+        return runs.latest().counters();
     }
 
     /** {@return the number of errors in the node's components since launch, excluding warnings} */
     public long errors() {
-        return node.errors();
+        return runs.latest().node().errors();
     }
 
     /**
@@ -152,6 +213,6 @@ public final class SequencerNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        node.close();
+        runs.supervisor().close();
     }
 }

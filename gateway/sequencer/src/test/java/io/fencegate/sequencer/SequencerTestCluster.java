@@ -9,7 +9,9 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterCounters;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
@@ -22,6 +24,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.status.CountersReader;
 
 /** A sequencer cluster in this process. Closing it fails the test if a node stopped by itself. */
@@ -35,6 +39,8 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     private final List<MemberEndpoints> members;
     private final SequencerTimings timings;
     private final UpkeepConfig upkeep;
+    private final Queue<String> notices = new ConcurrentLinkedQueue<>();
+    private SelfRepair repair = SelfRepair.NONE;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
     SequencerTestCluster(final int size, final Path directory) {
@@ -51,6 +57,12 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     SequencerTestCluster(final int size, final Path directory, final UpkeepConfig upkeep) {
         this(FreePorts.find("localhost", size), directory, TIMINGS, upkeep);
         startAll();
+    }
+
+    /** With a log budget, so that its nodes repair themselves. They are not started. */
+    SequencerTestCluster(final Path directory, final UpkeepConfig upkeep, final long logBudget) {
+        this(FreePorts.find("localhost", 3), directory, TIMINGS, upkeep);
+        repair = new SelfRepair(logBudget, driver -> {});
     }
 
     /** In a network that can be cut. */
@@ -97,7 +109,41 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
 
     @Override
     protected SequencerNode launch(final int memberId) {
-        return SequencerNode.launch(config(memberId), (id, reason, fact, cause) -> stops.add(reason + " " + fact));
+        return SequencerNode.launch(config(memberId), "localhost", repair, listener());
+    }
+
+    /** Starts a node that reports the previous release's feature level, and neither confirms nor repairs. */
+    void startAsPreviousRelease(final int memberId) {
+        final SequencerConfig config = config(memberId);
+        final Function<SequencerConfig, HostedSequencer> previous =
+                own -> HostedSequencer.leaseTable(own, FeatureLevel.HOLDER_LABELS, listener());
+        adopt(
+                memberId,
+                SequencerNode.launchAll(
+                                List.of(config), previous, UnaryOperator.identity(), SelfRepair.NONE, listener())
+                        .get(0));
+    }
+
+    StopListener listener() {
+        return new StopListener() {
+            @Override
+            public void onStopped(final int id, final StopReason reason, final String message, final Throwable cause) {
+                stops.add(reason + " " + message);
+            }
+
+            @Override
+            public void onProgress(final int id, final String message) {
+                notices.add(message);
+            }
+        };
+    }
+
+    boolean hasNotice(final String part) {
+        return notices.stream().anyMatch(notice -> notice.contains(part));
+    }
+
+    void awaitNotice(final String part) {
+        Await.until(() -> hasNotice(part), () -> part + " in " + notices + stops);
     }
 
     @Override
@@ -133,7 +179,9 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
 
     /** Every running node serves. */
     void awaitReady() {
-        Await.until(() -> running().allMatch(node -> node.readiness() == Readiness.READY));
+        Await.until(
+                () -> running().allMatch(node -> node.readiness() == Readiness.READY),
+                () -> "ready: " + notices + stops);
     }
 
     /** Every running node has applied as much of the log as the leader. */

@@ -48,7 +48,8 @@ final class MemberSettings {
     }
 
     MemberConfig apply(final MemberConfig config) {
-        return config.withNode(config.node().storage(), threading, maintenance).withTimings(timings);
+        return config.withNode(config.node().storage().fittedTo(maintenance.logBudget()), threading, maintenance)
+                .withTimings(timings);
     }
 
     private static void requireSuitableMode(final Configuration configuration) {

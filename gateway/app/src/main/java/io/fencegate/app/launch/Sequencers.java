@@ -16,6 +16,7 @@ import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.NodeThread;
+import io.fencegate.sequencer.SelfRepair;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerInUseException;
@@ -98,9 +99,11 @@ public final class Sequencers {
                                     .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                                     .withThreads(thread -> threads.named(thread.label())))
                             .toList();
-            final SequencerCluster cluster = components.add(SequencerCluster.launch(configs, new Listener()));
-            nodeDirectories.forEach(SharedMemory::protect);
-            nodeDirectories.forEach(nodeDirectory -> DriverFiles.watchOwn(nodeDirectory, components));
+            final SequencerCluster cluster =
+                    components.add(SequencerCluster.launchRepairing(configs, repair(configuration), new Listener()));
+            for (final SequencerNode node : cluster.nodes()) {
+                DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
+            }
             awaitLeader(cluster, components);
             return cluster.ingressEndpoints();
         } catch (final DamagedFileException damaged) {
@@ -165,9 +168,9 @@ public final class Sequencers {
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),
+                    repair(configuration),
                     new Listener()));
-            SharedMemory.protect(aeronDirectory);
-            DriverFiles.watchOwn(aeronDirectory, components);
+            DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
             awaitReady(launched, members.get(node), components);
             return MemberEndpoints.ingressEndpoints(members);
         } catch (final DamagedFileException damaged) {
@@ -267,6 +270,10 @@ public final class Sequencers {
 
     private static UpkeepConfig maintenance(final Configuration configuration) {
         return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
+    }
+
+    private static SelfRepair repair(final Configuration configuration) {
+        return new SelfRepair(configuration.get(Settings.SEQUENCER_LOG_BUDGET), SharedMemory::protect);
     }
 
     private static PinnedThreads threads(final Configuration configuration) {

@@ -23,6 +23,7 @@ public record StorageConfig(Path directory, Path aeronDirectory, int fileSyncLev
 
     private static final int SEGMENT_LENGTH_MAX = 1 << 30;
     private static final int FILE_SYNC_LEVEL_MAX = 2;
+    private static final int SEGMENTS_PER_BUDGET = 8;
 
     /**
      * Validates the values.
@@ -61,5 +62,19 @@ public record StorageConfig(Path directory, Path aeronDirectory, int fileSyncLev
      */
     public static StorageConfig of(final Path directory, final Path aeronDirectory, final int fileSyncLevel) {
         return new StorageConfig(directory, aeronDirectory, fileSyncLevel, SEGMENT_LENGTH_DEFAULT);
+    }
+
+    /**
+     * Returns a copy whose segments are short enough for a log budget, which is exceeded by up to two of them. A log
+     * that exists keeps its segment length.
+     *
+     * @param logBudget the budget in bytes, or 0 for none
+     * @return the copy
+     */
+    public StorageConfig fittedTo(final long logBudget) {
+        final long fitting = Math.max(SEGMENT_LENGTH_MIN, Long.highestOneBit(logBudget / SEGMENTS_PER_BUDGET));
+        return logBudget == 0 || fitting >= segmentLength
+                ? this
+                : new StorageConfig(directory, aeronDirectory, fileSyncLevel, (int) fitting);
     }
 }

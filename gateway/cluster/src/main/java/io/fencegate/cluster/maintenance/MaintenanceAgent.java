@@ -53,6 +53,7 @@ public final class MaintenanceAgent implements Agent {
     private long foreignStatuses;
     private long nextReadinessCheckMs;
     private long nextTickMs;
+    private volatile boolean hasBeenReady;
     private volatile NodeState readiness = NodeState.WAITING;
 
     /**
@@ -101,6 +102,11 @@ public final class MaintenanceAgent implements Agent {
     /** Returns the result of the latest readiness check. Any thread may call this. */
     public NodeState readiness() {
         return readiness;
+    }
+
+    /** Returns whether any readiness check has succeeded. Any thread may call this. */
+    public boolean hasBeenReady() {
+        return hasBeenReady;
     }
 
     /** Returns the positions of the log and snapshots at the latest tick. Any thread may call this. */
@@ -166,6 +172,7 @@ public final class MaintenanceAgent implements Agent {
 
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
+        service.onFeatureLevelReported(exchange.featureLevelOfAll());
         control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
         extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
@@ -295,7 +302,8 @@ public final class MaintenanceAgent implements Agent {
     }
 
     private int purge(final long nowMs, final MemberStatus own) {
-        final long limit = members.purgeLimit(nowMs, own);
+        final long limit =
+                service.canAllReseed() ? members.purgeLimit(nowMs, own) : members.purgeLimitOfAll(nowMs, own);
         return limit > 0 && localLog.purge(limit) > 0 ? 1 : 0;
     }
 
@@ -304,6 +312,7 @@ public final class MaintenanceAgent implements Agent {
             return 0;
         }
         counters.publishReadiness(state);
+        hasBeenReady |= state == NodeState.READY;
         readiness = state;
         return 1;
     }

@@ -14,6 +14,16 @@ public interface ServiceHooks {
         // A service with one level has nothing to enable.
     }
 
+    /** Reports the lowest feature level in the members' latest statuses, however old; 1 until each has sent one. */
+    default void onFeatureLevelReported(final int level) {
+        // A service with one level has nothing to enable.
+    }
+
+    /** {@return whether every member replaces an outdated directory by itself; if not, the log budget is ignored} */
+    default boolean canAllReseed() {
+        return true;
+    }
+
     /** {@return whether the service can process commands; the node is not ready until then} */
     default boolean isBootstrapped() {
         return true;

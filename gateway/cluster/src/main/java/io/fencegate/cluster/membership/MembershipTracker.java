@@ -106,6 +106,18 @@ public final class MembershipTracker {
         return 1 + (int) others().filter(i -> isActive(i, nowMs)).count();
     }
 
+    /** Returns the number of other members of this cluster that are not silent and have started Raft. */
+    public long runningPeers(final long nowMs, final List<Long> initialIncarnations) {
+        return peers(nowMs, initialIncarnations)
+                .filter(i -> statuses[i].log().committed() != LogPositions.NONE)
+                .count();
+    }
+
+    /** Returns the position below which no member needs the log, or {@link LogPositions#NONE}. */
+    public long purgeLimitOfAll(final long nowMs, final MemberStatus own) {
+        return snapshotSecondOf(members, nowMs, own);
+    }
+
     /** Returns false while any other member is silent, has no log or belongs to another cluster. */
     public boolean isComplete(final long nowMs, final List<Long> initialIncarnations) {
         return others().allMatch(i -> isActive(i, nowMs) && belongsTo(i, initialIncarnations));
@@ -126,7 +138,7 @@ public final class MembershipTracker {
      * @return the position, or {@link LogPositions#NONE} if nothing may be purged
      */
     public long purgeLimit(final long nowMs, final MemberStatus own) {
-        final long limitOfAll = snapshotSecondOf(members, nowMs, own);
+        final long limitOfAll = purgeLimitOfAll(nowMs, own);
         if (logBudget == 0 || own.log().end() - own.log().start() <= logBudget) {
             return limitOfAll;
         }

@@ -104,7 +104,7 @@ public final class Leadership {
 
     /**
      * Takes a step towards numbering a journal from before offsets. Call it once per duty cycle while serving, and only
-     * if {@link io.fencegate.replica.state.QuorumTracker#areAllUpgraded()}.
+     * if {@link io.fencegate.cluster.rules.QuorumTracker#areAllUpgraded()}.
      *
      * @return the work count, which is 0 for a journal that is numbered
      */

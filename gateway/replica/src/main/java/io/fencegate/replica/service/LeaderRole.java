@@ -1,9 +1,9 @@
 package io.fencegate.replica.service;
 
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.state.LogPoint;
-import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.replica.transfer.LeaderStatus;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;

@@ -1,6 +1,6 @@
 package io.fencegate.replica.service;
 
-import io.fencegate.replica.quorum.QuorumState;
+import io.fencegate.cluster.quorum.QuorumState;
 import io.fencegate.storage.FailStop;
 import io.fencegate.storage.GatewayConfig;
 

@@ -38,7 +38,7 @@ public final class AckTracker implements SyncProgress {
     /**
      * Acknowledges the applied batches up to a log position.
      *
-     * @param logPosition what {@link QuorumTracker#confirmedPosition()} returned in this term
+     * @param logPosition the position that a majority has confirmed in this term
      * @return the number of batches
      */
     public int onConfirmed(final long logPosition) {

@@ -12,7 +12,10 @@ final class ReplicationControls {
                     "S5",
                     45,
                     300,
-                    Patch.body(STATE + "QuorumTracker", "confirmedPosition", "{ return positions[memberId]; }")),
+                    Patch.body(
+                            "io.fencegate.cluster.rules.QuorumTracker",
+                            "confirmedPosition",
+                            "{ return positions[memberId]; }")),
             Control.replicated(
                     "a deposed leader answers reads without a barrier",
                     "S5",

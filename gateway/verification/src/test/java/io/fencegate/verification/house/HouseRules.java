@@ -92,6 +92,7 @@ final class HouseRules {
             "storage.recovery",
             "client.session",
             "journal.recovery",
+            "cluster.rules",
             "replica.state");
 
     /** What pure code may name: values, collections, and memory. Everything else needs a port. */

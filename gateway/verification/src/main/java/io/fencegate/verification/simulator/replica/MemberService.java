@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
@@ -8,7 +9,6 @@ import io.fencegate.replica.log.LeaderMemory;
 import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.LogPoint;
-import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.verification.simulator.gateway.FrontEnd;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;

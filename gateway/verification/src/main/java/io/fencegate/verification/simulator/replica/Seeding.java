@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
-import io.fencegate.replica.state.SetAsideRule;
+import io.fencegate.cluster.rules.SetAsideRule;
 import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
-import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.verification.simulator.world.FaultKind;
 
 /**

@@ -1,4 +1,4 @@
-package io.fencegate.replica.state;
+package io.fencegate.cluster.rules;
 
 /**
  * Decides when a member may give up its Raft log. It stops first and queries its peers afterwards, so of two members

@@ -1,6 +1,6 @@
-package io.fencegate.replica.quorum;
+package io.fencegate.cluster.quorum;
 
-import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The state of the confirmations, shared between the consensus thread and the service thread. */

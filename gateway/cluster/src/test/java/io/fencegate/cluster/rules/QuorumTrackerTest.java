@@ -1,4 +1,4 @@
-package io.fencegate.replica.state;
+package io.fencegate.cluster.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

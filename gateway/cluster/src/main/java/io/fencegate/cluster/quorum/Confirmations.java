@@ -1,8 +1,8 @@
-package io.fencegate.replica.quorum;
+package io.fencegate.cluster.quorum;
 
-import static io.fencegate.replica.quorum.ConfirmationDescriptor.LEADER_FLAG;
-import static io.fencegate.replica.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
-import static io.fencegate.replica.quorum.ConfirmationDescriptor.OFFSETS_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LEADER_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.OFFSETS_FLAG;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
@@ -13,7 +13,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;

@@ -1,11 +1,11 @@
-package io.fencegate.replica.quorum;
+package io.fencegate.cluster.quorum;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.fencegate.cluster.driver.MessageFilter;
-import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.UnsafeBuffer;
 

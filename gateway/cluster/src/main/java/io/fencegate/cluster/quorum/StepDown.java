@@ -1,4 +1,4 @@
-package io.fencegate.replica.quorum;
+package io.fencegate.cluster.quorum;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;

@@ -1,4 +1,4 @@
-package io.fencegate.replica.state;
+package io.fencegate.cluster.rules;
 
 import java.util.Arrays;
 

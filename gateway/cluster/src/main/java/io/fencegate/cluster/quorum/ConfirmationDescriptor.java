@@ -1,4 +1,4 @@
-package io.fencegate.replica.quorum;
+package io.fencegate.cluster.quorum;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 

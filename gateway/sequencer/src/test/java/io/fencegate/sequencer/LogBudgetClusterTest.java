@@ -1,0 +1,144 @@
+package io.fencegate.sequencer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.upkeep.Readiness;
+import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The log that two nodes keep for a third one that is down, and how that one returns. */
+class LogBudgetClusterTest {
+    private static final long ANN = 0xA000_0000_0000_0001L;
+    private static final long BUDGET = 1 << 20;
+    private static final UpkeepConfig UPKEEP = new UpkeepConfig(256 << 10, 1 << 20, 1000, 3000, 1000);
+    private static final byte[] GARBAGE = new byte[1200];
+    private static final int DOWN = 2;
+
+    private SequencerTestCluster cluster;
+    private TestClient client;
+
+    @BeforeEach
+    void create(@TempDir final Path directory) {
+        cluster = new SequencerTestCluster(directory, UPKEEP, BUDGET);
+        client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(client, cluster);
+    }
+
+    @Test
+    void aNodeThatMissedTenBudgetsFillsNoDiskAndRejoinsByItself() {
+        cluster.startAll();
+        final Answer before = acquire(1, "before");
+        missBudgets(10);
+        final Answer during = acquire(2, "during");
+        for (final int node : cluster.runningBut()) {
+            Await.until(() -> logLength(node) <= 3 * BUDGET, () -> "logLength=" + logLength(node));
+        }
+
+        cluster.start(DOWN);
+        cluster.awaitNotice("moved its Raft directory");
+        cluster.awaitReady();
+        Await.until(() -> cluster.member(DOWN).counters().leases() == 2);
+
+        cluster.stop(0);
+        assertEquals(during.token(), acquire(2, "during").token());
+        assertTrue(acquire(3, "after").token() > before.token());
+    }
+
+    @Test
+    @Tag("full")
+    void aNodeRejoinsWhenAllStartInOneProcess() {
+        cluster.startAll();
+        acquire(1, "before");
+        missBudgets(3);
+        cluster.stopAll();
+
+        final List<SequencerConfig> configs =
+                IntStream.range(0, 3).mapToObj(cluster::config).toList();
+        try (SequencerCluster all =
+                SequencerCluster.launchRepairing(configs, new SelfRepair(BUDGET, driver -> {}), cluster.listener())) {
+            cluster.awaitNotice("moved its Raft directory");
+            final SequencerNode node = all.nodes().get(DOWN);
+            Await.until(
+                    () -> node.readiness() == Readiness.READY && node.counters().leases() == 1);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void anOutdatedNodeKeepsItsDirectoryWhileNoMajorityRunsWithoutIt() {
+        cluster.startAll();
+        acquire(1, "before");
+        missBudgets(3);
+        cluster.stop(0);
+
+        cluster.start(DOWN);
+        cluster.awaitNotice("has an outdated log and is waiting for a majority");
+        assertFalse(Files.exists(cluster.directory(DOWN).resolve("raft-aside")));
+
+        cluster.start(0);
+        cluster.awaitNotice("moved its Raft directory");
+        cluster.awaitReady();
+    }
+
+    @Test
+    @Tag("full")
+    void theWholeLogIsKeptForANodeOfThePreviousRelease() {
+        cluster.start(0);
+        cluster.start(1);
+        cluster.startAsPreviousRelease(DOWN);
+        acquire(1, "before");
+        missBudgets(4);
+
+        cluster.startAsPreviousRelease(DOWN);
+        cluster.awaitReady();
+        Await.until(() -> cluster.member(DOWN).counters().leases() == 1);
+    }
+
+    /** Returns once the others have snapshots after that much log, and have had the chance to purge. */
+    private void missBudgets(final int budgets) {
+        cluster.awaitReady();
+        cluster.stop(DOWN);
+        client.insist(client.commands.describe(ANN, 100, "before"), 100);
+        Await.until(() -> {
+            for (int i = 0; i < 50; i++) {
+                client.send(client.bytes(GARBAGE));
+            }
+            return cluster.runningBut().stream()
+                    .allMatch(node -> cluster.member(node).log().snapshotSecond() > budgets * BUDGET);
+        });
+    }
+
+    /** The log is the archive's first recording. */
+    private long logLength(final int node) {
+        final File[] segments = cluster.directory(node)
+                .resolve("archive")
+                .toFile()
+                .listFiles((directory, name) -> name.startsWith("0-"));
+        return Arrays.stream(segments).mapToLong(File::length).sum();
+    }
+
+    private Answer acquire(final long id, final String name) {
+        final Answer grant = client.insist(client.commands.acquire(ANN, id, 600_000, 0, name), id);
+        assertEquals("Granted", grant.kind());
+        return grant;
+    }
+}
