@@ -183,6 +183,11 @@ public final class JournalBackup {
             if (newest.isPresent() && Manifest.read(newest.get()).journalId() != journalId) {
                 throw new UnusableDirectoryException("the target holds the backups of another journal", backups.root());
             }
+            if (newest.isPresent() && StoredPartition.differs(source, Backups.journalOf(newest.get()))) {
+                throw new UnusableDirectoryException(
+                        "the target holds the backups of another partition; after a split, choose a new target for each",
+                        backups.root());
+            }
             previousPosition = newest.isPresent() ? Manifest.read(newest.get()).position() : 0;
             return newest;
         } catch (final JournalCorruptException damaged) {

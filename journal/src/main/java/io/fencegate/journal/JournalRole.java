@@ -5,12 +5,9 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 
@@ -37,6 +34,9 @@ public record JournalRole(String text) {
 
     /** A restore that is running or was interrupted. */
     public static final JournalRole RESTORING = new JournalRole("restoring");
+
+    /** A child of a split whose parent may still serve. */
+    public static final JournalRole SPLITTING = new JournalRole("splitting");
 
     private static final String FILE_NAME = "writer.role";
     private static final String MEMBER = "member ";
@@ -87,14 +87,10 @@ public record JournalRole(String text) {
         try {
             if (equals(SINGLE)) {
                 Files.deleteIfExists(file);
+                JournalDirectory.sync(directory);
             } else {
-                final Path temporary = Files.writeString(JournalDirectory.fresh(file), text + '\n');
-                try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                    channel.force(true);
-                }
-                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+                FileCopy.writeAtomically(file, text + '\n');
             }
-            JournalDirectory.sync(directory);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write the journal's role: file=" + file, e);
         }
@@ -109,8 +105,7 @@ public record JournalRole(String text) {
     static void requireSingle(final Path directory) {
         final JournalRole role = of(directory);
         if (role.equals(RETIRED)) {
-            throw new JournalForeignException(
-                    directory.toString(), "it was imported into a replicated gateway, which now has the newer fences");
+            throw new JournalForeignException(directory.toString(), reasonOfRetired(directory));
         }
         requireNoBackup(directory);
         if (!role.equals(SINGLE)) {
@@ -119,8 +114,27 @@ public record JournalRole(String text) {
         }
     }
 
+    /**
+     * Explains why a retired journal does not serve.
+     *
+     * @param directory the journal directory
+     * @return the reason, for an error message
+     */
+    public static String reasonOfRetired(final Path directory) {
+        final int count = JournalSplit.countSplitInto(directory);
+        return count == 0
+                ? "it was imported into a replicated gateway, which now has the newer fences"
+                : "it was split, and the new gateways have the newer fences: partitions=" + count
+                        + "; start those, or finish an interrupted split with: fencegate journal split --partitions "
+                        + count;
+    }
+
     static void requireNoBackup(final Path directory) {
         final JournalRole role = of(directory);
+        if (role.equals(SPLITTING)) {
+            throw new JournalForeignException(
+                    directory.toString(), "its split is unfinished; run the same fencegate journal split again");
+        }
         if (role.equals(BACKUP) || role.equals(RESTORING)) {
             throw new JournalForeignException(
                     directory.toString(),

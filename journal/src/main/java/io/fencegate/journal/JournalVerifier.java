@@ -160,8 +160,10 @@ public final class JournalVerifier implements AutoCloseable {
             case RESOURCE_TRIMMED, OFFSETS_ASSIGNED -> LOGGER.trace("offsets change: position={}", record.position());
             case WRITE_ACCEPTED -> onAccepted(record);
             case REQUEST_REFUSED -> {
-                refusalsByVerdict.merge(record.verdictCode(), 1L, Long::sum);
-                refusalsOmitted += record.omitted();
+                if (!record.isPlaceholder()) {
+                    refusalsByVerdict.merge(record.verdictCode(), 1L, Long::sum);
+                    refusalsOmitted += record.omitted();
+                }
             }
             case GENERATION_STARTED ->
                 LOGGER.debug("generation starts: generation={} position={}", record.generation(), record.position());

@@ -26,13 +26,22 @@ final class StoredPartition {
                 .findFirst();
     }
 
+    /** Returns whether two journals belong to different partitions. The children of a split share one journal ID. */
+    static boolean differs(final Path journal, final Path other) throws IOException {
+        final Optional<Path> file = find(journal);
+        final Optional<Path> otherFile = find(other);
+        return file.isPresent() != otherFile.isPresent()
+                || file.isPresent() && Files.mismatch(file.get(), otherFile.get()) >= 0;
+    }
+
     /** Throws if the member's directory belongs to another partition than the source. */
     static void requireSame(final Path source, final Path memberJournal) throws IOException {
         final Optional<Path> file = find(source);
         final Path existing = siblingFile(memberJournal);
-        if (file.isPresent() && Files.exists(existing) && Files.mismatch(file.get(), existing) >= 0) {
+        if (Files.exists(existing) && (file.isEmpty() || Files.mismatch(file.get(), existing) >= 0)) {
             throw new JournalForeignException(
-                    existing.toString(), "the member's directory belongs to another partition than " + file.get());
+                    existing.toString(),
+                    "the member's directory belongs to another partition than " + file.orElse(source));
         }
     }
 

@@ -133,6 +133,12 @@ final class WriterOrigin {
         }
     }
 
+    /** Makes a child of a split an original, with this journal's identity unless fences were declared lost. */
+    void handOver(final JournalDirectory child, final boolean isRestored) throws IOException {
+        new WriterOrigin(child, false, isRestored ? new SecureRandom().nextLong() : identity, lastUsedMs)
+                .write(child.writerOrigin());
+    }
+
     /** Records on disk that the ceiling's file now exists. If this fails, no ceiling may be used. */
     void onCeilingCreated() throws IOException {
         write(directory.writerOrigin());

@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -115,5 +116,15 @@ public final class FileCopy {
         while (bytes.hasRemaining()) {
             target.write(bytes);
         }
+    }
+
+    /** Replaces a short text file atomically and durably. */
+    public static void writeAtomically(final Path file, final String text) throws IOException {
+        final Path temporary = Files.writeString(JournalDirectory.fresh(file), text);
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        JournalDirectory.sync(file.toAbsolutePath().getParent());
     }
 }

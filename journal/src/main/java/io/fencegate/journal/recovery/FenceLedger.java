@@ -96,9 +96,10 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(slot + INCARNATION, incarnation);
     }
 
-    /** Restores a checkpoint's {@link #isNumbered()}. */
-    void numbered(final boolean areOffsetsFinal) {
-        isNumbered = areOffsetsFinal;
+    /** Restores a checkpoint's token floor and {@link #isNumbered()}. */
+    public void restoreHeader(final EntrySource source) {
+        applyFloor(source.checkpoint().floor());
+        isNumbered = source.isNumbered();
     }
 
     /** Sets the number of handles that were assigned before the next fence log entry. */

@@ -56,8 +56,7 @@ public final class FenceLogReplay {
     }
 
     private void restore() {
-        table.applyFloor(checkpoint.floor());
-        table.numbered(source.isNumbered());
+        table.restoreHeader(source);
         final FenceState resource = new FenceState();
         while (source.nextResource(resource)) {
             final String violation = table.restore(resource);

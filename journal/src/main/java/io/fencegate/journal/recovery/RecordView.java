@@ -23,6 +23,9 @@ public final class RecordView {
     /** The bit of {@link #flags()} that marks a snapshot's last chunk. */
     public static final int FLAG_LAST_CHUNK = 4;
 
+    /** The {@link #verdictCode()} of a {@linkplain #isPlaceholder() placeholder}: that of {@code WRONG_PARTITION}. */
+    public static final int PLACEHOLDER_VERDICT_CODE = 37;
+
     private static final int DELETION_CRC = -1;
 
     /** The type of a record. */
@@ -489,6 +492,19 @@ public final class RecordView {
 
     private static String text(final DirectBuffer utf8) {
         return utf8.capacity() == 0 ? "" : utf8.getStringWithoutLengthUtf8(0, utf8.capacity());
+    }
+
+    /**
+     * Checks whether this record only fills the position of one that a split gave to another partition. It is stored as
+     * a refusal without a resource, but no request was refused.
+     *
+     * @return true for a placeholder
+     */
+    public boolean isPlaceholder() {
+        return kind == Kind.REQUEST_REFUSED
+                && verdictCode == PLACEHOLDER_VERDICT_CODE
+                && handle == NO_HANDLE
+                && bytes.capacity() == 0;
     }
 
     /** {@return whether this is an accepted write that deletes its resource; it has no payload} */

@@ -210,6 +210,9 @@ public final class AuditCommand implements Callable<Integer> {
                 terminal.printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
             }
             final RecordHandler handler = record -> {
+                if (record.isPlaceholder()) {
+                    return;
+                }
                 if (times.contains(record.timestampNs()) && !(incidents && record.kind() == Kind.FENCE_RAISED)) {
                     rows.add(record, reader.resource(record), reader.offset(record));
                 } else {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code fencegate journal}: the parent of the journal maintenance commands. */
 @Command(
         name = "journal",
-        description = "Checkpoint, repair, trim, hash or import a journal.",
+        description = "Checkpoint, repair, trim, hash, import or split a journal.",
         footer = {
             "",
             "Example:",

@@ -4,6 +4,9 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -14,6 +17,7 @@ import java.util.stream.IntStream;
  * <pre>
  *   DIR/partition0/          laid out like the data directory of one gateway
  *   DIR/partitions-4.begun   the number of partitions
+ *   DIR/split.new/           an unfinished split; with the file `plan`, only that split can continue
  * </pre>
  */
 public final class PartitionDirectories {
@@ -34,6 +38,7 @@ public final class PartitionDirectories {
 
     /** Throws USAGE if a directory is partitioned, for commands that work on one gateway. */
     public static void requireOneGateway(final Path directory) {
+        requireNoSplit(directory);
         final int count = countOf(directory);
         if (count > 0) {
             throw new CommandException(
@@ -44,6 +49,7 @@ public final class PartitionDirectories {
     }
 
     static void requireCount(final Configuration configuration, final Path directory, final int count) {
+        requireNoSplit(directory);
         final boolean hasOneGateway = DataDirectory.hadJournal(directory)
                 || Files.exists(Gateways.journalOf(configuration, directory))
                 || Files.exists(GatewayDirectory.member(directory, 0));
@@ -53,12 +59,56 @@ public final class PartitionDirectories {
                     ExitCode.USAGE,
                     "this directory was created with a different number of partitions: dir=" + directory
                             + " partitions=" + before + " asked=" + count + "; use --partitions " + before
-                            + " or another --dir");
+                            + " or another --dir"
+                            + (count % before == 0
+                                    ? ", or first run: fencegate journal split --partitions " + count
+                                    : ""));
         }
     }
 
     static void mark(final Path directory, final int count) {
         DataDirectory.mark(directory, markOf(count));
+    }
+
+    /** Returns the file that exists while a split has begun to retire the directory's journals. */
+    public static Path splitPlan(final Path directory) {
+        return directory.resolve("split.new").resolve("plan");
+    }
+
+    private static void requireNoSplit(final Path directory) {
+        if (Files.exists(splitPlan(directory))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a split is unfinished: dir=" + directory + "; run the same fencegate journal split again");
+        }
+    }
+
+    /** Throws USAGE if a directory is one of the partitions of {@code up}, which can only be split together. */
+    public static void requireOutsideOfUp(final Path directory) {
+        final Path outer = directory.getParent();
+        final int count = outer == null ? 0 : countOf(outer);
+        if (IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory))
+                && IntStream.range(0, count).allMatch(index -> Files.exists(of(outer, index)))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this is one of " + count + " partitions in a data directory; name that: --dir " + outer);
+        }
+    }
+
+    /** Records that a child of a split has had a journal, and as many members as its parent. */
+    public static void markLike(final Path child, final Path parent) throws IOException {
+        DataDirectory.markJournal(child);
+        try (DirectoryStream<Path> marks = Files.newDirectoryStream(parent, "gateways-?.begun")) {
+            marks.forEach(mark -> DataDirectory.mark(child, mark.getFileName().toString()));
+        }
+    }
+
+    /** Records the number of partitions after a split. Can be repeated. */
+    public static void replaceMark(final Path directory, final int before, final int count) throws IOException {
+        DataDirectory.markJournal(directory);
+        mark(directory, count);
+        Files.deleteIfExists(directory.resolve(markOf(before)));
+        JournalDirectory.sync(directory);
     }
 
     private static String markOf(final int count) {

@@ -45,7 +45,7 @@ final class TimelineBuilder implements RecordHandler {
 
     @Override
     public void onRecord(final RecordView record) {
-        if (!times.contains(record.timestampNs())) {
+        if (record.isPlaceholder() || !times.contains(record.timestampNs())) {
             return;
         }
         if (timeline.records++ == 0) {

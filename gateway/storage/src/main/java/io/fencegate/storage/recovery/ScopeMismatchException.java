@@ -58,6 +58,9 @@ public final class ScopeMismatchException extends IllegalArgumentException {
             final Partition stored, final Partition configured, final String directory) {
         return new ScopeMismatchException("the directory belongs to partition " + stored
                 + ", but this gateway is partition " + configured + ": directory=" + directory
-                + "; restore the setting, because the partitions are fixed for the life of the data");
+                + (configured.count() > stored.count() && configured.count() % stored.count() == 0
+                        ? "; restore the setting, or split this data, or a backup from before a split, with:"
+                                + " fencegate journal split --partitions " + configured.count()
+                        : "; restore the setting"));
     }
 }
