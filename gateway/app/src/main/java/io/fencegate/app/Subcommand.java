@@ -18,6 +18,7 @@ import io.fencegate.app.journal.ImportCommand;
 import io.fencegate.app.journal.JournalCommand;
 import io.fencegate.app.journal.RepairCommand;
 import io.fencegate.app.journal.RetainCommand;
+import io.fencegate.app.journal.SplitCommand;
 import io.fencegate.app.lock.AcquireCommand;
 import io.fencegate.app.lock.LockCommand;
 import io.fencegate.app.request.AccessCommand;
@@ -153,7 +154,8 @@ enum Subcommand {
                         .addSubcommand(new RepairCommand(terminal))
                         .addSubcommand(new RetainCommand(terminal))
                         .addSubcommand(new DigestCommand(terminal))
-                        .addSubcommand(new ImportCommand(terminal));
+                        .addSubcommand(new ImportCommand(terminal))
+                        .addSubcommand(new SplitCommand(terminal));
             case KEYGEN -> new KeygenCommand(terminal);
             case CREDENTIALS -> new CredentialsCommand(terminal);
             case DOCTOR -> new DoctorCommand(terminal);

@@ -236,7 +236,7 @@ public final class Settings {
             "0/1",
             Partition::parse,
             "This gateway's share of the resource names, as INDEX/COUNT with the index from 0. It is stored with the data"
-                    + " at the first start, and cannot change.");
+                    + " at the first start, and changes only with fencegate journal split.");
 
     public static final Setting<Integer> GATEWAY_PARTITIONS = new Setting<>(
             "gateway.partitions",
