@@ -113,6 +113,10 @@
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.code-intelligence</groupId>
             <artifactId>jazzer</artifactId>
             <scope>test</scope>
