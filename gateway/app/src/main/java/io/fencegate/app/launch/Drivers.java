@@ -10,6 +10,7 @@ import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClockStepGuard;
+import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import java.nio.file.Path;
@@ -51,6 +52,10 @@ public final class Drivers {
         }
         final Path aeronDirectory = directory(configuration, directory);
         SharedMemory.require(List.of(aeronDirectory));
+        if (!isOurs) {
+            // No lock guards this directory, and Aeron refuses it until a killed driver's heartbeat has timed out.
+            DriverHeartbeat.advances(aeronDirectory, new MediaDriver.Context().driverTimeoutMs());
+        }
         try {
             final MediaDriver.Context context = ValidatingReceiveEndpoint.install(new MediaDriver.Context())
                     .aeronDirectoryName(aeronDirectory.toString())
@@ -75,8 +80,7 @@ public final class Drivers {
         } catch (final ActiveDriverException active) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "another media driver is using the directory: aeronDirectory=" + aeronDirectory
-                            + "; stop it, or wait a few seconds if it was killed");
+                    "another media driver is using the directory: aeronDirectory=" + aeronDirectory + "; stop it");
         }
     }
 
