@@ -10,6 +10,7 @@ import io.fencegate.verification.floods.FloodsCommand;
 import io.fencegate.verification.kills.KillsCommand;
 import io.fencegate.verification.network.NetworkCommand;
 import io.fencegate.verification.network.resilience.ResilienceCommand;
+import io.fencegate.verification.pods.ChartCommand;
 import io.fencegate.verification.powercut.PowercutCommand;
 import io.fencegate.verification.proxies.ProxiesCommand;
 import io.fencegate.verification.simulator.seeds.VerifyCommand;
@@ -44,6 +45,7 @@ public final class Verification extends RootCommand {
                                 "chaos",
                                 new CommandLine(new ChaosCommand())
                                         .addSubcommand(new CapacityCommand(terminal))
+                                        .addSubcommand(new ChartCommand(terminal))
                                         .addSubcommand(new CombinedCommand(terminal))
                                         .addSubcommand(new DiskfullCommand(terminal))
                                         .addSubcommand(new FlipsCommand(terminal))

@@ -1,0 +1,104 @@
+package io.fencegate.verification.pods;
+
+import io.fencegate.verification.container.ContainerLaunch;
+import io.fencegate.verification.container.OciImage;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.network.log.LogWorkload;
+import io.fencegate.verification.pods.kubernetes.Cluster;
+import io.fencegate.verification.pods.kubernetes.Manifest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What an operator gives to Kubernetes.
+ *
+ * @param secrets the output of the image's {@code create-secrets}
+ * @param manifests the output of {@code helm template}
+ */
+record Chart(List<Manifest> secrets, List<Manifest> manifests) {
+    /** The name of the Helm release. */
+    static final String NAME = "fg";
+
+    static final String SEQUENCER = NAME + "-sequencer";
+    static final String GATEWAY = NAME + "-gateway-0";
+    static final String PROXY = NAME + "-proxy";
+
+    /** The value of {@code sequencer.log.budget}. A smaller one would be lost in the log's segments. */
+    static final long LOG_BUDGET = 8 << 20;
+
+    /** With the default lengths, a light load would never lead to a snapshot or a purge. */
+    private static final String VALUES = """
+            networkPolicy:
+              clients: [{ipBlock: {cidr: %1$s/32}}]
+            sequencer:
+              jvmArgs: "%2$s"
+              settings: {sequencer.snapshot.length: 1m, sequencer.log.budget: "%3$s"}
+            gateway:
+              jvmArgs: "%2$s"
+              settings:
+                gateway.snapshot.length: 1m
+                gateway.log.budget: 4m
+                journal.segment.length: 4m
+                fences.capacity: %4$s
+            proxy:
+              jvmArgs: "%2$s"
+            """;
+
+    /** Servers that live for seconds start faster without the optimising compiler, and with few counters. */
+    private static final String JVM_ARGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
+
+    /** Returns why the chart cannot be rendered or the image built here, or null if they can. */
+    static String obstacle() {
+        for (final String program : List.of("helm", "openssl", "dpkg-query", "setpriv", "chroot")) {
+            if (!Shell.tryRun("sh", "-c", "command -v " + program)) {
+                return program + " is not on the PATH";
+            }
+        }
+        return null;
+    }
+
+    /** Renders a checkout's chart, and saves the values and the manifests in a directory. */
+    static Chart render(final Path checkout, final OciImage image, final Path directory) {
+        try {
+            final Path values = Files.writeString(
+                    directory.resolve("values.yaml"),
+                    VALUES.formatted(Network.address(Network.CLIENTS), JVM_ARGS, LOG_BUDGET, LogWorkload.FENCES));
+            final String chart =
+                    checkout.resolve(OciImage.SOURCES).resolve("chart").toString();
+            final List<String> helm =
+                    List.of("helm", "template", NAME, chart, "--namespace=" + Cluster.NAMESPACE, "--values=" + values);
+            final List<String> createSecrets = new ContainerLaunch(image)
+                    .entrypoint(List.of("create-secrets"))
+                    .command(List.of("--kubernetes", NAME));
+            return new Chart(
+                    outputOf(createSecrets, directory.resolve("secrets.yaml")),
+                    outputOf(helm, directory.resolve("manifests.yaml")));
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Returns an environment variable of the proxy. */
+    String proxyVariable(final String name) {
+        return manifests.stream()
+                .filter(manifest -> manifest.text("metadata.name").equals(PROXY))
+                .flatMap(manifest -> manifest.list("spec.template.spec.containers").stream())
+                .flatMap(container -> container.list("env").stream())
+                .filter(variable -> variable.text("name").equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the chart's proxy has no variable " + name))
+                .text("value");
+    }
+
+    private static List<Manifest> outputOf(final List<String> command, final Path file) throws IOException {
+        final List<String> redirected = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\"", file.toString()));
+        redirected.addAll(command);
+        Shell.run(redirected.toArray(String[]::new));
+        return Manifest.parse(Files.readString(file));
+    }
+}

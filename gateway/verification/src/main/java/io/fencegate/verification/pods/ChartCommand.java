@@ -1,0 +1,169 @@
+package io.fencegate.verification.pods;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.verification.container.OciImage;
+import io.fencegate.verification.harness.IsolatedCommand;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Installation;
+import io.fencegate.verification.network.host.Network;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code chaos chart}: the image and the Helm chart, from empty volumes through faults and an upgrade. */
+@Command(
+        name = "chart",
+        description = {
+            "Run the image with the Helm chart's manifests, under load and through faults.",
+            "Each pod runs in namespaces, with its rendered command, environment, volumes, probes and network policy."
+                    + " Clients log in, and use the proxy over TLS. The history and all journals are checked."
+                    + " Needs root, Debian or Ubuntu, helm, openssl, nftables and iproute2."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate chaos chart --only lose-member,node-down",
+            "",
+            "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
+        })
+public final class ChartCommand extends IsolatedCommand {
+    @Option(
+            names = "--only",
+            paramLabel = "STEP",
+            split = ",",
+            description = "Take only these steps: install, lose-member, lose-node, node-down, kill-all, upgrade.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--image",
+            paramLabel = "FILE",
+            description = "Use this archive from build-image; default: build this checkout's.")
+    private Path archive;
+
+    @Option(
+            names = "--release",
+            paramLabel = "DIR",
+            description = "A built checkout of " + EarlierRelease.COMMIT
+                    + " for the upgrade; default: build one in gateway/verification/target.")
+    private Path release;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DIR",
+            description = "Save the manifests, logs and volumes in this new directory.")
+    private Path keep;
+
+    /**
+     * Creates the command.
+     *
+     * @param terminal receives its output
+     */
+    public ChartCommand(final Terminal terminal) {
+        super(terminal);
+    }
+
+    /** Returns why this machine cannot run the test, or null if it can. */
+    static String obstacle() {
+        final String missing = Chart.obstacle();
+        return missing != null ? missing : Network.obstacle();
+    }
+
+    @Override
+    public Integer call() {
+        final Set<Step> steps = only.isEmpty() ? EnumSet.allOf(Step.class) : EnumSet.noneOf(Step.class);
+        only.forEach(name -> steps.add(Stream.of(Step.values())
+                .filter(step -> step.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> usage("no such step: " + name + "; choose from " + List.of(Step.values())))));
+        if (archive != null && !Files.isRegularFile(archive)) {
+            throw usage("no such file: --image " + archive);
+        }
+        final Path checkout = Installation.checkout();
+        final EarlierRelease earlier = new EarlierRelease(
+                release == null
+                        ? checkout.resolve("gateway/verification/target/" + EarlierRelease.COMMIT)
+                        : release.toAbsolutePath());
+        if (release != null && !earlier.isBuilt()) {
+            throw usage("--release " + release + " is not a built checkout; run its ./fencegate --version");
+        }
+        // Maven may need the network, which the namespaces lack.
+        if (steps.contains(Step.UPGRADE) && !earlier.isBuilt() && obstacle() == null) {
+            terminal().printNotice("building release " + EarlierRelease.COMMIT + " in " + earlier.checkout());
+            earlier.build(checkout);
+        }
+        return isolate(ChartCommand::obstacle, keep, seed -> run(checkout, earlier, steps, seed));
+    }
+
+    private ExitCode run(final Path checkout, final EarlierRelease earlier, final Set<Step> steps, final long seed) {
+        // The clients cache addresses as briefly as the image's runtime does.
+        Security.setProperty("networkaddress.cache.ttl", "2");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        Deployment.mountRoot();
+        final Network network = new Network(0);
+        final Path unpacked = Deployment.ROOT.resolveSibling("image");
+        final OciImage image =
+                archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
+        final Chart chart = Chart.render(checkout, image, Deployment.ROOT);
+        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
+            final ChartRun.Lab lab = new ChartRun.Lab(
+                    terminal(), image, chart, earlier, network, driver.aeronDirectoryName(), new Random(seed));
+            for (final List<Step> deployment : deploymentsOf(steps)) {
+                if (!passes(lab, deployment, seed)) {
+                    return ExitCode.VIOLATION;
+                }
+            }
+            return ExitCode.DONE;
+        } finally {
+            if (keep != null) {
+                Shell.tryRun("cp", "-r", "--sparse=always", Deployment.ROOT + "/.", keep.toString());
+            }
+        }
+    }
+
+    private boolean passes(final ChartRun.Lab lab, final List<Step> steps, final long seed) {
+        final long fromNs = System.nanoTime();
+        final String name = steps.get(0).toString();
+        final ResultLine summary =
+                new ResultLine().with("deployment", name).with("seed", seed).with("steps", steps.size());
+        final List<String> violations = new ChartRun(lab, Deployment.ROOT.resolve(name), summary).run(steps);
+        violations.forEach(terminal()::printError);
+        print(summary.with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs))
+                .with("violations", violations.size()));
+        return violations.isEmpty();
+    }
+
+    /** Returns the steps of each deployment. */
+    private static List<List<Step>> deploymentsOf(final Set<Step> steps) {
+        final List<Step> installed = Stream.concat(Stream.of(Step.INSTALL), steps.stream())
+                .filter(step -> step != Step.UPGRADE)
+                .distinct()
+                .toList();
+        if (!steps.contains(Step.UPGRADE)) {
+            return List.of(installed);
+        }
+        // The earlier release did not register its journal, which must not make an empty volume pass for a new one.
+        final List<Step> upgraded = List.of(Step.UPGRADE, Step.LOSE_MEMBER);
+        return steps.size() == 1 ? List.of(upgraded) : List.of(installed, upgraded);
+    }
+
+    private static CommandException usage(final String message) {
+        return new CommandException(ExitCode.USAGE, message);
+    }
+}

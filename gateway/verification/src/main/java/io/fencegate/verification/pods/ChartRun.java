@@ -1,0 +1,274 @@
+package io.fencegate.verification.pods;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.process.ChildProcess;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.journal.JournalHash;
+import io.fencegate.journal.LogicalHash;
+import io.fencegate.verification.container.OciImage;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.Supervisor;
+import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.pods.kubernetes.Cluster;
+import io.fencegate.verification.pods.kubernetes.Manifest;
+import io.fencegate.verification.pods.kubernetes.Pod;
+import io.fencegate.verification.pods.kubernetes.Workload;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** Installs one deployment on empty volumes, takes it through steps under load, and checks the result. Not thread-safe. */
+final class ChartRun {
+    private static final int BUDGETS = 10;
+
+    /** The log is purged in whole segments, and the second one allows for the delay until a purge. */
+    private static final long DISK_GROWTH_MAX = Chart.LOG_BUDGET + 2L * StorageConfig.SEGMENT_LENGTH_DEFAULT;
+
+    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long SCRAPE_INTERVAL_MS = 250;
+    private static final String DATA = "data";
+    private static final String ALLOW = "fencegate sequencer access allow " + Load.PRINCIPAL + " '' acquire watch";
+
+    private final Supervisor supervisor = new Supervisor();
+    private final Map<String, JournalHash> destroyedJournals = new HashMap<>();
+    private final Lab lab;
+    private final Path root;
+    private final ResultLine summary;
+    private final Cluster cluster;
+    private Workload sequencer;
+    private Workload gateway;
+    private Load load;
+    private int restarts;
+
+    /**
+     * What the deployments of a run share.
+     *
+     * @param terminal receives a line for each step
+     * @param image the unpacked image
+     * @param chart the Secrets and manifests
+     * @param release the one that the upgrade starts from
+     * @param network that of the pods
+     * @param aeronDirectory that of the clients' media driver
+     * @param random decides what the clients do
+     */
+    record Lab(
+            Terminal terminal,
+            OciImage image,
+            Chart chart,
+            EarlierRelease release,
+            Network network,
+            String aeronDirectory,
+            Random random) {}
+
+    /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
+    ChartRun(final Lab lab, final Path root, final ResultLine summary) {
+        this.lab = lab;
+        this.root = root;
+        this.summary = summary;
+        cluster = new Cluster(lab.image(), lab.network(), root, exit -> {
+            restarts++;
+            lab.terminal().printNotice("restart: " + exit);
+        });
+        supervisor.whileWaiting(cluster::sync);
+    }
+
+    /** Runs steps, of which the first is the install or the upgrade, until one fails. Returns the violations. */
+    List<String> run(final List<Step> steps) {
+        String stage = "start";
+        try {
+            for (final Step step : steps) {
+                stage = step.toString();
+                final long fromNs = System.nanoTime();
+                take(step);
+                awaitHealthy();
+                lab.terminal()
+                        .printNotice(step + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+            }
+            stage = "shutdown";
+            load.finish();
+            stopAll();
+            summary.with("restarts", restarts);
+            final Map<String, Path> journals = new TreeMap<>();
+            IntStream.range(0, gateway.size()).forEach(member -> journals.put("member" + member, journal(member)));
+            return load.check(journals, destroyedJournals, summary);
+        } catch (final CommandException failed) {
+            cluster.pods().forEach(pod -> lab.terminal().printNotice(pod.toString()));
+            return List.of(stage + ": " + failed.getMessage());
+        } finally {
+            cluster.pods().forEach(Pod::kill);
+            if (load != null) {
+                load.close();
+            }
+        }
+    }
+
+    private void take(final Step step) {
+        if (load != null) {
+            load.onStep(step);
+        }
+        switch (step) {
+            case INSTALL -> {
+                install(lab.chart().manifests(), ALLOW);
+                load.startProxyClients(lab.random());
+            }
+            case LOSE_MEMBER -> {
+                destroyedJournals.put("member0", LogicalHash.of(journal(0), 1, Long.MAX_VALUE));
+                loseWithVolume(gateway, 0);
+            }
+            case LOSE_NODE -> loseWithVolume(sequencer, leaderOf(sequencer));
+            case NODE_DOWN -> keepNodeDown((leaderOf(sequencer) + 1) % sequencer.size());
+            case KILL_ALL -> cluster.pods().forEach(Pod::kill);
+            default -> {
+                install(lab.release().translate(lab.chart().manifests()), ALLOW + EarlierRelease.CLIENT_OPTIONS);
+                load.awaitService();
+                cluster.apply(lab.chart().manifests());
+                awaitRollout();
+                load.startProxyClients(lab.random());
+            }
+        }
+    }
+
+    /** The steps of docs/kubernetes.md. */
+    private void install(final List<Manifest> manifests, final String grantRights) {
+        cluster.apply(lab.chart().secrets());
+        cluster.apply(manifests);
+        sequencer = cluster.workload(Chart.SEQUENCER);
+        gateway = cluster.workload(Chart.GATEWAY);
+        awaitRollout();
+        exec(sequencer.pod(0), "sh", "-c", grantRights);
+        load = new Load(cluster, supervisor, lab.chart(), lab.aeronDirectory());
+        load.startJavaClients();
+    }
+
+    private void exec(final Pod pod, final String... program) {
+        final ChildProcess process = ChildProcess.startCommand("exec", root.resolve("log"), pod.exec(program));
+        supervisor.await(List.of(program) + " to end", () -> !process.isAlive());
+        if (process.exitCode() != 0) {
+            throw violation(List.of(program) + " exited with " + process.exitCode() + ": "
+                    + Shell.output("cat", root.resolve("log/exec.log").toString()));
+        }
+    }
+
+    /** The others must serve without it. */
+    private void loseWithVolume(final Workload workload, final int ordinal) {
+        workload.schedule(ordinal, false);
+        workload.pod(ordinal).kill();
+        workload.deleteClaims(ordinal);
+        load.awaitService();
+        workload.schedule(ordinal, true);
+    }
+
+    private void keepNodeDown(final int ordinal) {
+        sequencer.schedule(ordinal, false);
+        sequencer.pod(ordinal).kill();
+        final List<Pod> survivors = sequencer.pods();
+        final long[] usedBefore = survivors.stream().mapToLong(ChartRun::used).toArray();
+        final long[] growthMax = {0};
+        final long from = awaitValue(survivors, Metrics.COMMITTED);
+        load.leases().flood(true);
+        scrapeUntil("ten budgets of log", () -> {
+            for (int i = 0; i < usedBefore.length; i++) {
+                growthMax[0] = Math.max(growthMax[0], used(survivors.get(i)) - usedBefore[i]);
+            }
+            if (growthMax[0] > DISK_GROWTH_MAX) {
+                throw violation("a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
+            }
+            return Metrics.highest(survivors, Metrics.COMMITTED) >= from + BUDGETS * Chart.LOG_BUDGET;
+        });
+        load.leases().flood(false);
+        summary.with("logBudget", Chart.LOG_BUDGET)
+                .with("logMissed", awaitValue(survivors, Metrics.COMMITTED) - from)
+                .with("diskGrowthMax", growthMax[0]);
+        scrapeUntil(
+                "the purge of the log that the node needs",
+                () -> survivors.stream().allMatch(pod -> Metrics.of(pod).value(Metrics.LOG_START) > from));
+        load.awaitService();
+        sequencer.schedule(ordinal, true);
+    }
+
+    private void awaitRollout() {
+        supervisor.await("all pods to be available", LIMIT_NS, cluster::isRolledOut);
+    }
+
+    private void awaitHealthy() {
+        awaitRollout();
+        load.awaitService();
+        awaitCaughtUp(sequencer, Metrics.COMMITTED);
+        awaitCaughtUp(gateway, Metrics.JOURNAL_POSITION);
+    }
+
+    private void awaitCaughtUp(final Workload workload, final String metric) {
+        final long position = awaitValue(workload.pods(), metric);
+        scrapeUntil(
+                metric + " to reach " + position + " in every pod",
+                () -> workload.pods().stream().allMatch(pod -> Metrics.of(pod).value(metric) >= position));
+    }
+
+    /** The gateway's leader stops after its followers, so that no election adds to some of the journals only. */
+    private void stopAll() {
+        cluster.freeze();
+        stop(cluster.workload(Chart.PROXY).pods());
+        awaitCaughtUp(gateway, Metrics.JOURNAL_POSITION);
+        final Pod leader = gateway.pod(leaderOf(gateway));
+        stop(gateway.pods().stream().filter(pod -> pod != leader).toList());
+        stop(cluster.pods());
+    }
+
+    private void stop(final List<Pod> pods) {
+        pods.forEach(Pod::delete);
+        supervisor.await("pods to stop", () -> pods.stream().allMatch(Pod::isGone));
+    }
+
+    private int leaderOf(final Workload workload) {
+        final int[] leader = {-1};
+        scrapeUntil("a leader", () -> {
+            leader[0] = IntStream.range(0, workload.size())
+                    .filter(ordinal -> Metrics.of(workload.pod(ordinal)).leads())
+                    .findFirst()
+                    .orElse(-1);
+            return leader[0] >= 0;
+        });
+        return leader[0];
+    }
+
+    private long awaitValue(final List<Pod> pods, final String metric) {
+        final long[] value = {-1};
+        scrapeUntil("the metric " + metric, () -> {
+            value[0] = Metrics.highest(pods, metric);
+            return value[0] >= 0;
+        });
+        return value[0];
+    }
+
+    private void scrapeUntil(final String what, final BooleanSupplier condition) {
+        supervisor.await(what, LIMIT_NS, () -> {
+            final boolean isMet = condition.getAsBoolean();
+            supervisor.sleep(isMet ? 0 : SCRAPE_INTERVAL_MS);
+            return isMet;
+        });
+    }
+
+    private Path journal(final int member) {
+        return GatewayDirectory.member(gateway.pod(member).volume(DATA), member).resolve("journal");
+    }
+
+    private static long used(final Pod pod) {
+        final File volume = pod.volume(DATA).toFile();
+        return volume.getTotalSpace() - volume.getFreeSpace();
+    }
+
+    private static CommandException violation(final String message) {
+        return new CommandException(ExitCode.VIOLATION, message);
+    }
+}

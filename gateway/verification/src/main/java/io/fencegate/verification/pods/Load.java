@@ -1,0 +1,143 @@
+package io.fencegate.verification.pods;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.journal.JournalHash;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.server.Supervisor;
+import io.fencegate.verification.network.FinalCheck;
+import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.network.client.Operation;
+import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.network.log.LogWorkload;
+import io.fencegate.verification.pods.kubernetes.Cluster;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+
+/** The clients of {@code chaos network}, which log in with the chart's Secrets here. Not thread-safe. */
+final class Load implements AutoCloseable {
+    /** The principal that {@code create-secrets} makes for applications. */
+    static final String PRINCIPAL = "app";
+
+    private final Clients clients = new Clients();
+    private final LogWorkload logs = new LogWorkload(clients);
+    private final LeaseFlood leases = new LeaseFlood();
+    private final Supervisor supervisor;
+    private final ClientConfig config;
+    private final ProxyTunnel tunnel;
+    private boolean usesProxy;
+    private List<WriteLedger> ledgers = List.of();
+
+    /** Starts no client yet. */
+    Load(final Cluster cluster, final Supervisor supervisor, final Chart chart, final String aeronDirectory) {
+        this.supervisor = supervisor;
+        final String secret = new String(
+                        cluster.secret(Chart.NAME + "-logins", PRINCIPAL + ".login"), StandardCharsets.UTF_8)
+                .strip()
+                .substring(PRINCIPAL.length() + 1);
+        config = ClientConfig.of(aeronDirectory)
+                .withSequencer(
+                        chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"),
+                        "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
+                .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
+                .withCredentials(PRINCIPAL, secret);
+        tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);
+        supervisor.whileWaiting(clients::check);
+        supervisor.whileWaiting(() -> tunnel.route(cluster.endpoints(Chart.PROXY)));
+    }
+
+    /** Starts the clients that every release serves. */
+    void startJavaClients() {
+        clients.start(config);
+        leases.start(clients, config);
+    }
+
+    /** Starts the clients that need the proxy or offsets, once the gateway has offsets. */
+    void startProxyClients(final Random random) {
+        awaitEach(() -> {
+            final String reply = tunnel.ask(true, "FG.LIST");
+            return reply.startsWith("*") ? List.of() : List.of("list from the proxy, but " + reply);
+        });
+        final String anonymous = tunnel.ask(false, "FG.LIST");
+        if (!anonymous.startsWith("-NOAUTH")) {
+            throw new CommandException(ExitCode.VIOLATION, "without a login, the proxy replied: " + anonymous);
+        }
+        logs.start(config, tunnel.port(), random);
+        usesProxy = true;
+    }
+
+    LeaseFlood leases() {
+        return leases;
+    }
+
+    /** Marks a step in the history. */
+    void onStep(final Step step) {
+        clients.recorder().fault(step.toString());
+    }
+
+    /** Waits until every kind of client has made progress from now on. */
+    void awaitService() {
+        clients.progress().mark();
+        logs.mark();
+        // The round in progress may have begun earlier.
+        final long rounds = leases.rounds() + 2;
+        awaitEach(() -> {
+            final List<Object> missing = new ArrayList<>(List.of(Operation.LEASE, Operation.WRITE, Operation.READ));
+            missing.removeAll(clients.progress().delaysNs().keySet());
+            missing.addAll(usesProxy ? logs.stalled() : List.of());
+            missing.addAll(leases.rounds() < rounds ? List.of("renewal of all leases") : List.of());
+            return missing;
+        });
+    }
+
+    /** Stops the clients, once they have met every case that the checks require. */
+    void finish() {
+        awaitEach(logs::missing);
+        ledgers = clients.stop();
+        clients.check();
+    }
+
+    /**
+     * Checks the history and the journals of the stopped members, adds the counts to a summary, and returns the violations.
+     *
+     * @param destroyed the digests of the journals that steps have deleted
+     */
+    List<String> check(
+            final Map<String, Path> journals, final Map<String, JournalHash> destroyed, final ResultLine summary) {
+        final List<String> violations = new ArrayList<>();
+        final Path journal = journals.values().iterator().next();
+        final FinalCheck check = new FinalCheck(violations, summary);
+        check.history(logs.history(journal), clients.history(journal, name -> !name.equals(LogWorkload.SHARED)), true);
+        check.journals(journals, ledgers);
+        check.destroyedJournals(destroyed, journal);
+        violations.addAll(logs.compare(journal, ledgers, summary));
+        summary.with("tlsLogins", tunnel.logins());
+        return violations;
+    }
+
+    private void awaitEach(final Supplier<List<?>> outstanding) {
+        final List<Object> last = new ArrayList<>();
+        try {
+            supervisor.await("the clients", () -> {
+                last.clear();
+                last.addAll(outstanding.get());
+                return last.isEmpty();
+            });
+        } catch (final CommandException failed) {
+            throw new CommandException(ExitCode.VIOLATION, failed.getMessage() + "; still no " + last);
+        }
+    }
+
+    @Override
+    public void close() {
+        tunnel.close();
+        clients.stop();
+    }
+}

@@ -1,0 +1,24 @@
+package io.fencegate.verification.pods;
+
+import java.util.Locale;
+
+/** The steps of a run, in order. */
+enum Step {
+    /** From empty volumes to a deployment that serves. All steps but the upgrade begin with it. */
+    INSTALL,
+    /** Gateway member 0, which created the journal, is lost with its volume. */
+    LOSE_MEMBER,
+    /** The sequencer's leader is lost with its volume. */
+    LOSE_NODE,
+    /** A sequencer node is down while ten budgets of log pass. */
+    NODE_DOWN,
+    /** All pods are killed at once. */
+    KILL_ALL,
+    /** A deployment of its own, which starts on release ba6cda11, gets a rolling update. */
+    UPGRADE;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
