@@ -1,6 +1,7 @@
 package io.fencegate.app.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -43,6 +44,22 @@ class SystemdUnitsTest {
         final List<String> gateway = Files.readAllLines(UNITS.resolve("fencegate-gateway.service"));
         assertTrue(gateway.contains("After=fencegate-driver.service"));
         assertTrue(gateway.contains("Requires=fencegate-driver.service"));
+    }
+
+    @Test
+    void initPreparesExactlyTheGatewayThatStartsAfterIt() throws IOException {
+        final String start = "ExecStart=/usr/bin/fencegate gateway ";
+        for (final String unit : List.of("fencegate-gateway.service", "fencegate-gateway-member@.service")) {
+            final List<String> lines = Files.readAllLines(UNITS.resolve(unit));
+            final String options = lines.stream()
+                    .filter(line -> line.startsWith(start))
+                    .findFirst()
+                    .orElseThrow()
+                    .substring(start.length());
+
+            assertTrue(lines.contains("ExecStartPre=/usr/bin/fencegate init " + options), unit);
+            assertFalse(options.contains("--floor"), unit);
+        }
     }
 
     /** The launcher is not installed here: another program stands for it. */
