@@ -145,7 +145,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** {@return whether the node has failed or is being closed} */
-    boolean isStopped() {
+    public boolean isStopped() {
         return isStopped.get();
     }
 
@@ -155,7 +155,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Wakes the consensus thread, for example after an offer to IPC ingress. Does not allocate. */
-    void wakeConsensus() {
+    public void wakeConsensus() {
         idleStrategies.wakeConsensus();
     }
 
@@ -291,7 +291,7 @@ public final class ClusterNode implements AutoCloseable {
                 (reason, message) ->
                         onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null)));
         hosted.configure(context);
-        watchJoins(context);
+        watchElections(context);
         consensusModule = ConsensusModule.launch(context);
         final ClusteredServiceContainer.Context serviceContext = idleStrategies.service(contexts.container(
                 new FailStopService(
@@ -315,11 +315,15 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Hooks into the time that Aeron reports at the end of each duty cycle, keeping any consumer set by the service.
      */
-    private void watchJoins(final ConsensusModule.Context context) {
+    private void watchElections(final ConsensusModule.Context context) {
         final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
         context.clusterTimeConsumerSupplier(concluded -> {
-            final LongConsumer watch = nowMs ->
-                    joinWatchdog.onDutyCycle(concluded.electionStateCounter().get());
+            final BallotTimeouts ballots = new BallotTimeouts(concluded);
+            final LongConsumer watch = nowMs -> {
+                final long electionState = concluded.electionStateCounter().get();
+                joinWatchdog.onDutyCycle(electionState);
+                ballots.onDutyCycle(electionState);
+            };
             return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
         });
     }

@@ -7,7 +7,7 @@ package io.fencegate.cluster.config;
  *
  * @param heartbeatIntervalMs the interval between leader heartbeats, at least 1
  * @param heartbeatTimeoutMs the time after which a silent leader is replaced, at least twice the heartbeat interval
- * @param electionTimeoutMs the time after which a candidate retries, at least 1
+ * @param electionTimeoutMs the time after which a candidate counts its votes, at least 1; its voters wait twice as long
  * @param startupCanvassMs how long a starting node waits for all members before a majority suffices, at least twice the
  *     heartbeat timeout
  * @param sessionTimeoutMs the time after which a silent client's session is closed, at least 1000
