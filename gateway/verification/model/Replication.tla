@@ -17,6 +17,10 @@
 (* to the simulator. The cluster's first acknowledged entry has no record, *)
 (* and the model starts after it.                                          *)
 (*                                                                         *)
+(* The sequencer shares the rules for confirmations, restarts and seeding. *)
+(* Read a record as a command. It has no journal that outlives a restart,  *)
+(* and compares fingerprints once per term, not at every entry.            *)
+(*                                                                         *)
 (* Broken names one rule that is left out; "nothing" is the product.       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC

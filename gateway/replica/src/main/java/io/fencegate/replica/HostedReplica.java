@@ -40,7 +40,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
     private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
         final int memberId = config.node().memberId();
-        staleLeaders = new StaleLeaderFilter(config.node().members().size());
+        staleLeaders = new StaleLeaderFilter(config.node().members().size(), this::stepsDownAtLaterVote);
         memberContext = new MemberContext(
                 config.gateway(),
                 new QuorumState(),

@@ -2,14 +2,23 @@ package io.fencegate.sequencer;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeSupervisor;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.login.LoginAuthenticator;
 import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.SessionLimit;
 import io.fencegate.cluster.maintenance.ServiceProgress;
+import io.fencegate.cluster.quorum.Confirmations;
+import io.fencegate.cluster.quorum.ConfirmedService;
+import io.fencegate.cluster.quorum.QuorumState;
+import io.fencegate.cluster.quorum.StaleLeaderFilter;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
@@ -17,13 +26,17 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
+import java.util.List;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
-final class HostedSequencer implements HostedService, NodeSupervisor.Run {
+final class HostedSequencer implements HostedService, NodeSupervisor.Run, ConfirmedService.Host {
+    private final ParkSignal serviceSignal = new ParkSignal();
+    private final QuorumState quorum = new QuorumState();
     private final SequencerConfig config;
     private final ClusteredService service;
     private final SequencerCounters counters;
     private final int featureLevel;
+    private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
 
@@ -38,6 +51,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run {
             final SequencerCounters counters,
             final int featureLevel) {
         this.featureLevel = featureLevel;
+        staleLeaders = new StaleLeaderFilter(config.members().size(), this::doAllConfirm);
         this.config = config;
         this.service = service;
         this.counters = counters;
@@ -71,7 +85,9 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run {
 
     @Override
     public ClusteredService service() {
-        return service;
+        return confirms() && service instanceof SequencerService leases
+                ? new ConfirmedService(leases, leases::fingerprint, quorum, this)
+                : service;
     }
 
     @Override
@@ -91,6 +107,49 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run {
     public void configure(final ConsensusModule.Context context) {
         context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX)
                 .isIpcIngressAllowed(config.members().size() == 1);
+        if (confirms()) {
+            final List<String> endpoints =
+                    MemberAddress.consensusEndpoints(MemberEndpoints.addresses(config.members()));
+            context.clusterTimeConsumerSupplier(consensus ->
+                    new Confirmations(consensus, endpoints, staleLeaders, () -> false, quorum, serviceSignal::wake));
+        }
+    }
+
+    @Override
+    public void configure(final MediaDriver.Context context) {
+        if (confirms()) {
+            ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
+        }
+    }
+
+    @Override
+    public WakeSignal serviceSignal() {
+        return serviceSignal;
+    }
+
+    @Override
+    public boolean doAllConfirm() {
+        return confirms() && areAllUpgraded();
+    }
+
+    @Override
+    public boolean stepsDownAtLaterVote() {
+        return doAllConfirm();
+    }
+
+    @Override
+    public boolean isPermanent(final long logPosition) {
+        return !doAllConfirm() || logPosition <= quorum.confirmedPosition();
+    }
+
+    @Override
+    public boolean isStopped() {
+        return node.isStopped();
+    }
+
+    @Override
+    public void wakeConsensus() {
+        node.wakeConsensus();
     }
 
     @Override
@@ -141,6 +200,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run {
     @Override
     public void close() {
         node.close();
+    }
+
+    /** A cluster of one cannot lose a commit. */
+    private boolean confirms() {
+        return config.members().size() > 1 && featureLevel >= FeatureLevel.CONFIRMATIONS;
     }
 
     /**

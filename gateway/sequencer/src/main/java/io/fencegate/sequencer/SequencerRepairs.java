@@ -7,6 +7,7 @@ import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.PeerProbe;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.quorum.DivergedLogException;
 import java.util.function.Supplier;
 
 /**
@@ -71,6 +72,9 @@ final class SequencerRepairs implements NodeSupervisor.Policy<HostedSequencer> {
     public Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
         if (repair.logBudget() == 0) {
             return null;
+        }
+        if (cause instanceof DivergedLogException) {
+            return () -> setAside("member " + config.memberId() + " " + cause.getMessage());
         }
         if (reason == Reason.DIRECTORY_OUTDATED) {
             return () -> setAside(message);

@@ -6,17 +6,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The layout of a confirmation, little-endian. Later versions may append fields.
+ * The layout of a confirmation, little-endian. Only a leader sends the fingerprint. Later versions may append fields.
  *
  * <pre>
- *   0        4          6       8         16         24            32
- *  +--------+----------+-------+---------+----------+-------------+
- *  | format | memberId | flags | logTerm | voteTerm | logPosition |
- *  +--------+----------+-------+---------+----------+-------------+
+ *   0        4          6       8         16         24            32            40
+ *  +--------+----------+-------+---------+----------+-------------+-------------+
+ *  | format | memberId | flags | logTerm | voteTerm | logPosition | fingerprint |
+ *  +--------+----------+-------+---------+----------+-------------+-------------+
  * </pre>
  */
 final class ConfirmationDescriptor {
     static final int LENGTH = 32;
+    static final int LEADER_LENGTH = 40;
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
@@ -29,6 +30,7 @@ final class ConfirmationDescriptor {
     private static final int LOG_TERM_OFFSET = 8;
     private static final int VOTE_TERM_OFFSET = 16;
     private static final int LOG_POSITION_OFFSET = 24;
+    private static final int FINGERPRINT_OFFSET = 32;
 
     private ConfirmationDescriptor() {}
 
@@ -45,6 +47,15 @@ final class ConfirmationDescriptor {
         buffer.putLong(LOG_TERM_OFFSET, logTerm, LITTLE_ENDIAN);
         buffer.putLong(VOTE_TERM_OFFSET, voteTerm, LITTLE_ENDIAN);
         buffer.putLong(LOG_POSITION_OFFSET, logPosition, LITTLE_ENDIAN);
+    }
+
+    static void fingerprint(final MutableDirectBuffer buffer, final long fingerprint) {
+        buffer.putLong(FINGERPRINT_OFFSET, fingerprint, LITTLE_ENDIAN);
+    }
+
+    /** Returns 0 if the message has none. */
+    static long fingerprint(final DirectBuffer buffer, final int offset, final int length) {
+        return length < LEADER_LENGTH ? 0 : buffer.getLong(offset + FINGERPRINT_OFFSET, LITTLE_ENDIAN);
     }
 
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {

@@ -36,7 +36,7 @@ public final class Confirmations implements LongConsumer {
     private static final int FRAGMENT_LIMIT = 64;
     private static final int NO_MEMBER = -1;
 
-    private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.LENGTH]);
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.LEADER_LENGTH]);
     private final FragmentHandler onFragment = this::onFragment;
     private final ConsensusModule.Context consensus;
     private final List<String> endpoints;
@@ -58,6 +58,7 @@ public final class Confirmations implements LongConsumer {
     private long recordingId;
     private int recordedCounterId = CountersReader.NULL_COUNTER_ID;
     private long sentPosition;
+    private long sentFingerprint;
     private long heartbeatMs;
 
     /**
@@ -165,16 +166,19 @@ public final class Confirmations implements LongConsumer {
         final long recorded = consensus.commitPositionCounter().get();
         tracker.onConfirmation(memberId, term, term, recorded, isLowOnSpace.getAsBoolean());
         tracker.onUpgraded(memberId, true);
-        if (!isHeartbeatDue) {
+        final long fingerprint = state.ownFingerprint(term);
+        if (!isHeartbeatDue && fingerprint == sentFingerprint) {
             return;
         }
+        sentFingerprint = fingerprint;
         if (tracker.isOutdated()) {
             stepDown.request(term, tracker.voteTermHighest(), nowMs);
         }
         ConfirmationDescriptor.encode(message, memberId, LEADER_FLAG, term, term, recorded);
+        ConfirmationDescriptor.fingerprint(message, fingerprint);
         for (final PeerStream peer : peers) {
             if (peer != null) {
-                peer.trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
+                peer.trySend(message, ConfirmationDescriptor.LEADER_LENGTH, nowMs);
             }
         }
     }
@@ -196,7 +200,7 @@ public final class Confirmations implements LongConsumer {
 
     /**
      * Aeron compares logs only by length, so a follower's may differ from the leader's below the start of the term. It
-     * does not once the service has accepted a batch of this term, which names the record before it.
+     * does not once the service has applied an entry of this term, and found the same fingerprint before it.
      */
     private boolean hasLeadersLog(final long term) {
         if (checkedTerm != term) {
@@ -249,6 +253,9 @@ public final class Confirmations implements LongConsumer {
             leaderId = sender;
             leaderTerm = logTerm;
             leaderCommit = ConfirmationDescriptor.logPosition(buffer, offset);
+            if (state.onLeadersFingerprint(logTerm, ConfirmationDescriptor.fingerprint(buffer, offset, length))) {
+                onChange.run();
+            }
         }
     }
 }

@@ -11,6 +11,17 @@ public final class QuorumState {
     private volatile boolean isLowOnSpace;
     private volatile boolean areAllUpgraded;
     private volatile long joinPosition = Long.MAX_VALUE;
+    private volatile TermStart ownStart = TermStart.NONE;
+    private volatile TermStart leadersStart = TermStart.NONE;
+
+    /** A service's fingerprint after the first entry of a term; 0 if it is unknown. */
+    private record TermStart(long term, long fingerprint) {
+        static final TermStart NONE = new TermStart(QuorumTracker.NO_TERM, 0);
+
+        long fingerprintIn(final long wanted) {
+            return term == wanted ? fingerprint : 0;
+        }
+    }
 
     /** {@return the term in which this member leads, or {@link QuorumTracker#NO_TERM}} */
     public long leadingTerm() {
@@ -44,9 +55,9 @@ public final class QuorumState {
     }
 
     /**
-     * Notes that the service has applied a batch, and so has found that it continues this member's log.
+     * Notes that the service has applied an entry, and has found that the log before it is its leader's.
      *
-     * @param logPosition the batch's end
+     * @param logPosition the entry's end
      */
     public void onChecked(final long logPosition) {
         if (logPosition != checkedPosition.getPlain()) {
@@ -57,6 +68,27 @@ public final class QuorumState {
     /** {@return the first commit position that this member has received from its leader, or else the maximum} */
     public long joinPosition() {
         return joinPosition;
+    }
+
+    void onTermStart(final long term, final long fingerprint) {
+        ownStart = new TermStart(term, fingerprint);
+    }
+
+    long ownFingerprint(final long term) {
+        return ownStart.fingerprintIn(term);
+    }
+
+    long leadersFingerprint(final long term) {
+        return leadersStart.fingerprintIn(term);
+    }
+
+    /** Returns whether it is new. */
+    boolean onLeadersFingerprint(final long term, final long fingerprint) {
+        if (fingerprint == 0 || leadersStart.fingerprintIn(term) == fingerprint) {
+            return false;
+        }
+        leadersStart = new TermStart(term, fingerprint);
+        return true;
     }
 
     void onLeaderCommit(final long logPosition) {

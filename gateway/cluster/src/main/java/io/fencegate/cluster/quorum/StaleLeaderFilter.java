@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.fencegate.cluster.driver.MessageFilter;
 import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -27,11 +28,18 @@ public final class StaleLeaderFilter implements MessageFilter {
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
     private final int streamId = ConsensusModule.Configuration.consensusStreamId();
     private final AtomicLongArray refusedTerms;
+    private final BooleanSupplier doLeadersStepDown;
     /** Until the first duty cycle has read the stored vote, every announcement is dropped; the leader repeats it. */
     private volatile long voteTerm = Long.MAX_VALUE;
 
-    /** Creates a filter, for a cluster of this size, that refuses every leader until it knows the vote. */
-    public StaleLeaderFilter(final int members) {
+    /**
+     * Creates a filter that refuses every leader until it knows the vote.
+     *
+     * @param members the size of the cluster
+     * @param doLeadersStepDown false while a refused leader may carry on, which would shut this member out for its term
+     */
+    public StaleLeaderFilter(final int members, final BooleanSupplier doLeadersStepDown) {
+        this.doLeadersStepDown = doLeadersStepDown;
         refusedTerms = new AtomicLongArray(members);
         for (int member = 0; member < members; member++) {
             refusedTerms.set(member, QuorumTracker.NO_TERM);
@@ -50,7 +58,10 @@ public final class StaleLeaderFilter implements MessageFilter {
         }
         announcement.wrapAndApplyHeader(buffer, offset, header);
         final int leader = announcement.leaderMemberId();
-        if (announcement.leadershipTermId() < voteTerm && leader >= 0 && leader < refusedTerms.length()) {
+        if (announcement.leadershipTermId() < voteTerm
+                && leader >= 0
+                && leader < refusedTerms.length()
+                && doLeadersStepDown.getAsBoolean()) {
             refusedTerms.set(leader, announcement.leadershipTermId());
             newHeader.wrap(buffer, offset).templateId(IGNORED_TEMPLATE_ID);
         }

@@ -1,0 +1,122 @@
+package io.fencegate.sequencer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.cluster.ConsensusModule;
+import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestNetwork;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The schedule of Aeron pull request 2147, on a real sequencer: Aeron commits an acquire that only the leader has,
+ * because a node of an older term reports a log of that length, and later loses it.
+ */
+class FalseCommitTest {
+    private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
+    private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
+    private static final long ANN = 0xA000_0000_0000_0001L;
+    private static final long BOB = 0xB000_0000_0000_0002L;
+    private static final long TTL_MS = 600_000;
+    private static final int TAIL_MESSAGES = 30;
+    private static final byte[] GARBAGE = new byte[1200];
+
+    private TestNetwork network;
+    private SequencerTestCluster cluster;
+    private TestClient client;
+
+    @BeforeEach
+    void start(@TempDir final Path directory) {
+        network = TestNetwork.open();
+        cluster = new SequencerTestCluster(directory, new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
+        cluster.startAll();
+        client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
+    }
+
+    @AfterEach
+    void stop() {
+        network.unmute();
+        network.heal();
+        CloseHelper.closeAll(client, cluster, network);
+    }
+
+    @Test
+    void aGrantThatAeronCommitsWithoutAMajorityIsNotSent() {
+        final int oldLeader = stopLeaderWithAnUnreplicatedTail();
+        describe(2);
+        // Sent only once, so that no repeated command is still waiting for its response.
+        client.send(client.commands.describe(ANN, 6, "orders"));
+        client.await(answer -> answer.requestId() == 6);
+        final int leader = cluster.awaitLeader();
+        final int follower = cluster.runningBut(leader).get(0);
+        final List<Answer> received = new ArrayList<>();
+        client.tell(received::add);
+
+        network.drop(cluster.aeronDirectory(follower), LOG_STREAM);
+        client.send(client.commands.acquire(ANN, 3, TTL_MS, 0, "orders"));
+        // The node reports the length of its old log, and does not hear that it has to truncate it.
+        network.drop(cluster.aeronDirectory(oldLeader), CONSENSUS_STREAM);
+        cluster.start(oldLeader);
+        await("Aeron's false commit", () -> cluster.member(leader).counters().leases() == 1);
+        // A response would have been sent long before the leader's next sample of its log.
+        final long applied = cluster.member(leader).counters().positionApplied();
+        await("the next sample", () -> cluster.member(leader).log().committed() >= applied);
+
+        network.mute(cluster.aeronDirectory(leader));
+        // A retransmission may already be on its way to the follower.
+        network.keepDropping(LOG_STREAM);
+        network.heal();
+        cluster.awaitLeader(List.of(oldLeader, follower));
+        client.hear();
+        assertEquals(
+                List.of(),
+                received.stream().filter(answer -> answer.requestId() == 3).toList());
+
+        client.dropSession();
+        final Answer bob = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "orders"), 4);
+        assertEquals("Granted", bob.kind(), "only the muted leader had the first grant");
+
+        network.unmute();
+        cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
+        cluster.awaitReady();
+        cluster.stop(follower);
+        assertEquals(bob.token(), describe(5).token());
+        assertTrue(cluster.member(leader).isRunning());
+    }
+
+    private int stopLeaderWithAnUnreplicatedTail() {
+        describe(1);
+        cluster.awaitReady();
+        final int leader = cluster.awaitLeader();
+        final long end = cluster.member(leader).counters().positionApplied() + TAIL_MESSAGES * GARBAGE.length;
+        cluster.runningBut(leader).forEach(follower -> network.drop(cluster.aeronDirectory(follower), LOG_STREAM));
+        for (int i = 0; i < TAIL_MESSAGES; i++) {
+            client.send(client.bytes(GARBAGE));
+        }
+        await("the unreplicated tail", () -> cluster.member(leader).log().end() >= end);
+        cluster.stop(leader);
+        network.heal();
+        client.dropSession();
+        return leader;
+    }
+
+    private Answer describe(final long id) {
+        return client.insist(client.commands.describe(ANN, id, "orders"), id);
+    }
+
+    private void await(final String what, final Await.Condition condition) {
+        Await.until(what, () -> {
+            client.hear();
+            return condition.holds();
+        });
+    }
+}
