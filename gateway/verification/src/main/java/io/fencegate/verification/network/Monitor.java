@@ -30,6 +30,7 @@ final class Monitor {
         this.clients = clients;
         deployment.members().forEach(supervisor::add);
         supervisor.add(deployment.proxy());
+        supervisor.add(deployment.driver());
         supervisor.whileWaiting(clients::check);
     }
 

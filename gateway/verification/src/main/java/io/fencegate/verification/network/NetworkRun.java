@@ -1,11 +1,7 @@
 package io.fencegate.verification.network;
 
-import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Drivers;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
@@ -60,9 +56,8 @@ final class NetworkRun {
         String step = "start";
         boolean isComplete = false;
         List<WriteLedger> ledgers = List.of();
-        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             try {
-                start(deployment.clientConfig(driver.aeronDirectoryName()), new Random(random.nextLong()));
+                start(new Random(random.nextLong()));
                 for (final Fault fault : faults) {
                     step = "fault " + (completed + 1) + "/" + faults.size() + " " + fault;
                     inject(step, fault, new Random(random.nextLong()));
@@ -82,18 +77,19 @@ final class NetworkRun {
                 deployment.members().forEach(Member::kill);
                 clients.stop();
             }
-        }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         judge(isComplete, ledgers, summary, keep);
         return violations;
     }
 
-    private void start(final ClientConfig config, final Random random) {
+    private void start(final Random random) {
         final long fromNs = System.nanoTime();
         deployment.members().forEach(member -> member.server().start());
         deployment.proxy().server().start();
+        deployment.driver().server().start();
         monitor.awaitCaughtUp();
-        monitor.await("the proxy to be ready", deployment.proxy()::isReady);
+        monitor.await("the proxy and the driver to be ready", () -> deployment.proxy().isReady() && deployment.driver().isReady());
+        final ClientConfig config = deployment.clientConfig();
         clients.start(config);
         monitor.awaitService();
         logs.start(config, Deployment.PROXY_PORT, random);
@@ -139,6 +135,7 @@ final class NetworkRun {
     private void stopGateways() {
         clients.check();
         deployment.proxy().stop();
+        deployment.driver().kill();
         monitor.sleep(1_000);
         monitor.awaitCaughtUp();
         final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();

@@ -30,6 +30,8 @@ public final class Deployment {
     /** The proxy's TCP port on the clients' loopback interface. */
     public static final int PROXY_PORT = 7379;
 
+    private static final Path DRIVER_MEMORY = ROOT.resolve("memory/driver");
+
     private final Map<Service, List<Member>> members = new EnumMap<>(Service.class);
     private final Map<Service, ServerCluster> clusters = new EnumMap<>(Service.class);
     private final List<Clock> clocks = new ArrayList<>();
@@ -37,6 +39,7 @@ public final class Deployment {
     private final Network network;
     private final Installation installation;
     private final SupervisedServer proxy;
+    private final SupervisedServer driver;
 
     /**
      * What a deployment runs on.
@@ -79,16 +82,21 @@ public final class Deployment {
                             host -> all.get(host).server(),
                             host -> all.get(host).aeronDirectory()));
         }
-        final List<String> args = List.of(
+        proxy = besideClients(
                 "proxy",
-                "--dir=" + ROOT.resolve("proxy"),
                 "--listen=127.0.0.1:" + PROXY_PORT,
                 "--set=client.sequencer.endpoints=" + sequencerEndpoints(),
                 "--set=client.gateway.channel=" + gatewayChannels());
-        // Like a member, it has its own session, so that it does not share the clients' CPU time.
+        Shell.run("mkdir", "-p", DRIVER_MEMORY.toString());
+        driver = besideClients("driver", "--set=" + Settings.MEMORY_DIRECTORY.name() + "=" + DRIVER_MEMORY);
+    }
+
+    /** Like a member, it has its own session. In the clients' session, it would starve on a busy machine. */
+    private SupervisedServer besideClients(final String name, final String... options) {
         final List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(installation.command(List.of(), args));
-        proxy = new SupervisedServer("proxy", ROOT.resolve("log"), command, List.of());
+        command.addAll(installation.command(List.of(), List.of(name, "--dir=" + ROOT.resolve(name))));
+        command.addAll(List.of(options));
+        return new SupervisedServer(name, ROOT.resolve("log"), command, List.of());
     }
 
     /** Creates {@link #ROOT}, and shared memory that only the run can see. */
@@ -114,9 +122,9 @@ public final class Deployment {
                 .toList();
     }
 
-    /** Returns the settings of a client that knows every member. */
-    public ClientConfig clientConfig(final String aeronDirectory) {
-        return ClientConfig.of(aeronDirectory)
+    /** Returns the settings of a client that knows every member. The {@link #driver} must be ready. */
+    public ClientConfig clientConfig() {
+        return ClientConfig.of(Member.aeronDirectory(DRIVER_MEMORY).toString())
                 .withSequencer(sequencerEndpoints(), "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
                 .withGateway(gatewayChannels());
     }
@@ -128,6 +136,11 @@ public final class Deployment {
     private String gatewayChannels() {
         return join(host -> "aeron:udp?endpoint=" + Service.GATEWAY.endpoint(host, 0) + "|control="
                 + Service.GATEWAY.endpoint(host, 1));
+    }
+
+    /** Returns the media driver of the Java clients. */
+    public SupervisedServer driver() {
+        return driver;
     }
 
     /** Returns the proxy, which runs on the clients' host. */

@@ -81,6 +81,10 @@ public final class Member extends SupervisedServer {
 
     /** Returns the directory of the member's media driver, which may not exist yet. */
     Path aeronDirectory() {
+        return aeronDirectory(memory);
+    }
+
+    static Path aeronDirectory(final Path memory) {
         final File[] found = memory.toFile().listFiles(entry -> new File(entry, CncFileDescriptor.CNC_FILE).exists());
         return found == null || found.length == 0 ? memory : found[0].toPath();
     }
