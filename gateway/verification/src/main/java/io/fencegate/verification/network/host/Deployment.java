@@ -113,6 +113,7 @@ public final class Deployment {
         // With the defaults, a light load would never lead to a snapshot or a purge.
         settings.put(service + ".snapshot.length", "1m");
         if (service == Service.GATEWAY) {
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), sequencerEndpoints());
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
             settings.put(Settings.GATEWAY_LOG_BUDGET.name(), "4m");
         }

@@ -8,6 +8,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** One cluster member on its host, with a disk of its own. Not thread-safe. */
 public final class Member extends SupervisedServer {
@@ -27,7 +28,7 @@ public final class Member extends SupervisedServer {
                 service.toString() + host,
                 root.resolve("log"),
                 command(service, host, root, launcher, options),
-                service == Service.GATEWAY && host == 0 ? List.of("--floor", "0") : List.of());
+                List.of());
         this.host = host;
         disk = new Disk(root.resolve(toString()), images);
         nodeDirectory = disk.root().resolve(service + "/node" + host);
@@ -46,17 +47,28 @@ public final class Member extends SupervisedServer {
         // As under systemd, each member has its own session, which the kernel schedules as a group.
         command.add("setsid");
         command.addAll(Network.enter(host));
-        command.addAll(launcher);
-        command.addAll(List.of(
-                service.toString(),
+        final List<String> args = new ArrayList<>(List.of(
                 "--node",
                 Integer.toString(host),
                 "--dir",
                 root.resolve(name).toString(),
                 "--set",
                 Settings.MEMORY_DIRECTORY.name() + "=" + memory(root, name)));
-        command.addAll(options);
+        args.addAll(options);
+        if (service == Service.GATEWAY) {
+            // As in its unit, init precedes every start. The gateway then takes over the shell's process ID.
+            final String script = "%1$s init \"$@\" >&2 && exec %1$s gateway \"$@\"".formatted(quote(launcher));
+            command.addAll(List.of("sh", "-c", script, name));
+        } else {
+            command.addAll(launcher);
+            command.add(service.toString());
+        }
+        command.addAll(args);
         return command;
+    }
+
+    private static String quote(final List<String> words) {
+        return words.stream().map(word -> "'" + word.replace("'", "'\\''") + "'").collect(Collectors.joining(" "));
     }
 
     /** Returns the number of the host, which is also the member's ID. */
