@@ -2,6 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.verification.harness.server.ServerCluster;
+import io.fencegate.verification.network.client.Operation;
 import io.fencegate.verification.network.host.Disk;
 import io.fencegate.verification.network.host.Member;
 import io.fencegate.verification.network.host.Service;
@@ -73,13 +74,13 @@ final class DiskFaults {
         fault.monitor().awaitService();
         final long position = fault.deployment().commitPosition(fault.service());
         final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
-        fault.clients().bulk(true);
+        fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
         fault.monitor()
                 .await(
                         "the log to be purged beyond position " + position,
                         () -> others.stream()
                                 .allMatch(host -> cluster.status(host).logStart() > position));
-        fault.clients().bulk(false);
+        fault.clients().bulk(null);
         fault.target().server().start();
     }
 

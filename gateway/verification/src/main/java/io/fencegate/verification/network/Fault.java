@@ -20,8 +20,6 @@ record Fault(FaultKind kind, Service service, boolean hitsLeader) {
             }
         }
         all.removeIf(fault -> fault.weight() == 0);
-        // The sequencer has no log budget: it keeps its log for a node that is down.
-        all.removeIf(fault -> fault.kind() == FaultKind.PURGE && fault.service() == Service.SEQUENCER);
         for (final String pattern : patterns) {
             if (all.stream().noneMatch(fault -> fault.matches(pattern))) {
                 throw new CommandException(

@@ -19,11 +19,11 @@ enum FaultKind {
     SPLIT(4, 0, NetworkFaults::split, "no host reaches a majority, and clients reach every host"),
     ONE_WAY(4, 4, NetworkFaults::oneWay, "a host receives everything, and nothing that it sends arrives"),
     SLOW_LINK(4, 4, NetworkFaults::slowLink, "a host's link carries 1 kB/s"),
-    PACKET_LOSS(6, 6, NetworkFaults::packetLoss, "a host's link loses 5 to 30% of its packets"),
+    PACKET_LOSS(6, 5, NetworkFaults::packetLoss, "a host's link loses 5 to 30% of its packets"),
     DISK_FULL(2, 2, DiskFaults::fill, "a member's disk has no free space"),
     WIPE(2, 2, DiskFaults::wipe, "a member is killed and its disk is erased"),
     CORRUPT(2, 2, DiskFaults::corrupt, "a member is killed and its Raft log or journal is damaged"),
-    PURGE(1, 1, DiskFaults::purge, "a gateway member is down until the others have purged the log that it needs");
+    PURGE(1, 1, DiskFaults::purge, "a member is down until the others have purged the log that it needs");
 
     private final int leaderWeight;
     private final int followerWeight;

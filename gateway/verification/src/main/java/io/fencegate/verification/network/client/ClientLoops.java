@@ -19,9 +19,10 @@ final class ClientLoops {
     private static final int BATCH = 3;
     private static final int BULK_PADDING = 32 << 10;
     private static final int BULK_BATCH = 8;
+    private static final int BULK_LEASES = 200;
 
     private volatile boolean isRunning = true;
-    private volatile boolean isBulkOn;
+    private volatile Operation bulk;
 
     void stop() {
         isRunning = false;
@@ -31,8 +32,8 @@ final class ClientLoops {
         return isRunning;
     }
 
-    void bulk(final boolean isOn) {
-        isBulkOn = isOn;
+    void bulk(final Operation operation) {
+        bulk = operation;
     }
 
     /** Pipelines writes under one grant through every fault. */
@@ -94,13 +95,16 @@ final class ClientLoops {
         }
     }
 
-    /** Grows the gateway's log quickly while {@link #bulk} asks for it. */
+    /** Grows a cluster's log quickly while {@link #bulk} asks for it. */
     void writeInBulk(final RecordedClient client) {
         final WriteLedger ledger = openForGood(client, "bulk", new Payload(BULK_PADDING));
         int offered = 0;
         while (isRunning) {
             // Without a first record, its fence could be reclaimed during a fault.
-            offered += ledger.offer(isBulkOn ? BULK_BATCH : offered == 0 ? 1 : 0);
+            offered += ledger.offer(bulk == Operation.WRITE ? BULK_BATCH : offered == 0 ? 1 : 0);
+            if (bulk == Operation.LEASE) {
+                client.acquireMany(BULK_LEASES);
+            }
             client.poll(PACE_MS);
         }
     }

@@ -81,9 +81,9 @@ public final class Clients {
         return loops.isRunning();
     }
 
-    /** Starts or ends a heavy load of writes. */
-    public void bulk(final boolean isOn) {
-        loops.bulk(isOn);
+    /** Starts a heavy load of writes or of leases, or ends it if given null. */
+    public void bulk(final Operation operation) {
+        loops.bulk(operation);
     }
 
     /** Throws a VIOLATION if a client has had an unexpected exception. */

@@ -8,6 +8,7 @@ import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client whose calls are recorded. A refusal or a timeout is an outcome; any other failure is thrown. Not thread-safe. */
@@ -58,6 +60,16 @@ public final class RecordedClient {
             recorder.add(recorder.end(call, EventKind.ACQUIRE_ENDED).word(Words.UNANSWERED));
         }
         return null;
+    }
+
+    /** Acquires long names that nobody else uses, all at once and without recording it, to grow the sequencer's log. */
+    void acquireMany(final int count) {
+        final List<PendingLease> pending = IntStream.range(0, count)
+                .mapToObj(i -> client.offerAcquire("bulk-".repeat(24) + i, Duration.ofSeconds(1), Duration.ZERO))
+                .toList();
+        while (!pending.stream().allMatch(PendingLease::isDone)) {
+            poll(0);
+        }
     }
 
     /** Releases a lease. */

@@ -112,10 +112,10 @@ public final class Deployment {
         settings.put(service + ".members", join(host -> service.endpoint(host, 0)));
         // With the defaults, a light load would never lead to a snapshot or a purge.
         settings.put(service + ".snapshot.length", "1m");
+        settings.put(service + ".log.budget", "4m");
         if (service == Service.GATEWAY) {
             settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), sequencerEndpoints());
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
-            settings.put(Settings.GATEWAY_LOG_BUDGET.name(), "4m");
         }
         settings.putAll(overrides);
         return settings.entrySet().stream()
