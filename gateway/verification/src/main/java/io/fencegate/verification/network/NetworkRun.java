@@ -56,27 +56,27 @@ final class NetworkRun {
         String step = "start";
         boolean isComplete = false;
         List<WriteLedger> ledgers = List.of();
-            try {
-                start(new Random(random.nextLong()));
-                for (final Fault fault : faults) {
-                    step = "fault " + (completed + 1) + "/" + faults.size() + " " + fault;
-                    inject(step, fault, new Random(random.nextLong()));
-                    completed++;
-                }
-                step = "shutdown";
-                monitor.awaitEach(logs::stalled);
-                monitor.awaitEach(logs::missing);
-                ledgers = clients.stop();
-                deployment.network().check(summary);
-                stopGateways();
-                isComplete = true;
-            } catch (final CommandException failed) {
-                violations.add(step + ": " + failed.getMessage());
-                deployment.describe().forEach(terminal::printNotice);
-                Evidence.dumpThreads(deployment);
-                deployment.members().forEach(Member::kill);
-                clients.stop();
+        try {
+            start(new Random(random.nextLong()));
+            for (final Fault fault : faults) {
+                step = "fault " + (completed + 1) + "/" + faults.size() + " " + fault;
+                inject(step, fault, new Random(random.nextLong()));
+                completed++;
             }
+            step = "shutdown";
+            monitor.awaitEach(logs::stalled);
+            monitor.awaitEach(logs::missing);
+            ledgers = clients.stop();
+            deployment.network().check(summary);
+            stopGateways();
+            isComplete = true;
+        } catch (final CommandException failed) {
+            violations.add(step + ": " + failed.getMessage());
+            deployment.describe().forEach(terminal::printNotice);
+            Evidence.dumpThreads(deployment);
+            deployment.members().forEach(Member::kill);
+            clients.stop();
+        }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         judge(isComplete, ledgers, summary, keep);
         return violations;
@@ -88,7 +88,9 @@ final class NetworkRun {
         deployment.proxy().server().start();
         deployment.driver().server().start();
         monitor.awaitCaughtUp();
-        monitor.await("the proxy and the driver to be ready", () -> deployment.proxy().isReady() && deployment.driver().isReady());
+        monitor.await(
+                "the proxy and the driver to be ready",
+                () -> deployment.proxy().isReady() && deployment.driver().isReady());
         final ClientConfig config = deployment.clientConfig();
         clients.start(config);
         monitor.awaitService();

@@ -68,7 +68,9 @@ public final class Member extends SupervisedServer {
     }
 
     private static String quote(final List<String> words) {
-        return words.stream().map(word -> "'" + word.replace("'", "'\\''") + "'").collect(Collectors.joining(" "));
+        return words.stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the number of the host, which is also the member's ID. */
