@@ -57,14 +57,14 @@ sequencer:
     size: 8Gi
     # Empty: the cluster's default.
     className: ""
-  # Size of /dev/shm. What is used of it counts towards the memory limit, and the heap takes up to half of that limit.
+  # Size of /dev/shm. What is used of it counts towards the memory limit.
   sharedMemory: 512Mi
   resources:
     requests: {cpu: 250m, memory: 1Gi}
     limits: {memory: 1Gi}
   settings: {}
   jvmArgs: ""
-  # If true, the pods keep their volumes and run no server.
+  # If true, a pod that is deleted comes back with its volume and without a server.
   maintenance: false
   podAnnotations: {}
   podLabels: {}

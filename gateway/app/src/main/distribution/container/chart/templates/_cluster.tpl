@@ -7,6 +7,14 @@ replicas: {{ int .values.replicas }}
 # No member is ready before the others run.
 podManagementPolicy: Parallel
 minReadySeconds: 5
+updateStrategy:
+  {{- if .values.maintenance }}
+  # The operator chooses which pods stop, and can stop all at once.
+  type: OnDelete
+  {{- else }}
+  type: RollingUpdate
+  rollingUpdate: {partition: 0}
+  {{- end }}
 selector:
   matchLabels: {{- include "fencegate.selector" . | nindent 4 }}
 volumeClaimTemplates:

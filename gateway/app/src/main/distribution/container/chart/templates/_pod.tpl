@@ -105,8 +105,8 @@ startupProbe:
   httpGet: {path: /health/live, port: {{ . }}}
   periodSeconds: 2
   timeoutSeconds: 5
-  # An hour, for the recovery or the copy of a large journal.
-  failureThreshold: 1800
+  # The port opens before a recovery or a copy begins.
+  failureThreshold: 150
 livenessProbe:
   httpGet: {path: /health/live, port: {{ . }}}
   periodSeconds: 10
@@ -122,4 +122,7 @@ readinessProbe:
 {{/* The command of a pod in maintenance. Process 1 ignores a signal for which it has no handler. */}}
 {{- define "fencegate.idle" -}}
 command: [sh, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
+# Never ready, so that the disruption budget counts it as down.
+readinessProbe:
+  httpGet: {path: /health/ready, port: 9464}
 {{- end }}

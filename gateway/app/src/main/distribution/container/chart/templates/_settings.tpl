@@ -51,7 +51,8 @@ journal.durability: replicated
 {{- else if kindIs "slice" $value }}
 {{- $_ := set $.into $path (join "," $value) }}
 {{- else if kindIs "string" $value }}
-{{- $_ := set $.into $path $value }}
+{{- /* An empty variable would count as unset. */}}
+{{- $_ := set $.into $path ($value | default "\"\"") }}
 {{- else if not (kindIs "invalid" $value) }}
 {{- $_ := set $.into $path (toJson $value) }}
 {{- end }}

@@ -25,8 +25,7 @@
 {{- if lt (int (include "fencegate.mebibytes" $role.sharedMemory)) 256 }}
 {{- fail (printf "%s.sharedMemory is %s; give it at least 256Mi, or the server keeps its buffers on disk" $name $role.sharedMemory) }}
 {{- end }}
-{{- $least := ternary 1024 512 (gt (int $role.pinnedCores) 0) }}
-{{- if lt (int (include "fencegate.mebibytes" $role.resources.limits.memory)) $least }}
-{{- fail (printf "%s.resources.limits.memory is %s; give it at least %dMi" $name $role.resources.limits.memory $least) }}
+{{- if lt (int (include "fencegate.mebibytes" $role.resources.limits.memory)) 512 }}
+{{- fail (printf "%s.resources.limits.memory is %s; give it at least 512Mi" $name $role.resources.limits.memory) }}
 {{- end }}
 {{- end }}
