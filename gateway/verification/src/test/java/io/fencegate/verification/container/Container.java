@@ -67,6 +67,17 @@ public final class Container {
         return container.process().children().findFirst().orElseThrow(() -> new AssertionError("ended: " + container));
     }
 
+    /** Runs a command in a container that has started, with its environment, like {@code docker exec}. */
+    public Program exec(final Program container, final String... arguments) throws IOException {
+        final List<String> command = new ArrayList<>(
+                List.of("nsenter", "--target=" + processOne(container).pid()));
+        command.addAll(
+                List.of("--all", "--root", "--wd", "--setuid=" + USER, "--setgid=" + USER, "/usr/bin/env", "-i"));
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of(arguments));
+        return Program.start(new ProcessBuilder(command), directory);
+    }
+
     public Container environment(final Map<String, String> variables) {
         environment.putAll(variables);
         return this;

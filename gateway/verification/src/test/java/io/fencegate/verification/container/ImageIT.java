@@ -1,20 +1,29 @@
 package io.fencegate.verification.container;
 
 import static io.fencegate.verification.container.Program.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the image, and runs it in namespaces. */
+@Timeout(600)
 final class ImageIT {
-    private static final String DATA = "/var/lib/fencegate";
+    private static final String BUILD = Image.SOURCES.resolve("build-image").toString();
+    private static final String WRITE =
+            "name=$(printf 'gr\\303\\266\\303\\237e'); fencegate lock $name -- sh -c \"echo one | fencegate write $name\"";
 
     private static Image image;
 
@@ -22,6 +31,7 @@ final class ImageIT {
     private Path directory;
 
     @BeforeAll
+    @Timeout(600)
     static void build(@TempDir final Path shared) throws Exception {
         Image.assumeSupported(shared);
         image = Image.build(shared.resolve("image"));
@@ -29,45 +39,158 @@ final class ImageIT {
 
     @Test
     void servesOnAReadOnlyRootAndStopsCleanlyAsProcessOne() throws Exception {
-        try (Program server = withData().start("up", "--nodes", "1").awaitReady()) {
-            final ProcessHandle java = Container.processOne(server);
-            assertContains(java.info().command().orElseThrow(), "/opt/java/bin/java");
+        final Container container = withVolumes();
+        try (Program server = container.start("up", "--nodes", "1")) {
+            final ProcessHandle first = Container.processOne(server.awaitReady());
             assertContains(
-                    Files.readString(Path.of("/proc/" + java.pid() + "/status")),
-                    "NSpid:\t" + java.pid() + "\t1\n",
+                    Files.readString(Path.of("/proc/" + first.pid() + "/status")),
+                    "NSpid:\t" + first.pid() + "\t1\n",
                     "Uid:\t10001\t10001",
                     "CapEff:\t0000000000000000");
-            assertContains(
-                    exec(server, "fencegate lock größe -- sh -c 'echo one | fencegate write größe'"),
-                    "ACCEPTED resource=größe");
+            assertContains(container.exec(server, "mkdir", "/etc/fencegate/x").fail(), "Read-only file system");
+            assertContains(container.exec(server, "sh", "-c", WRITE).succeed(), "ACCEPTED resource=größe");
 
-            java.destroy();
+            first.destroy();
             server.succeed();
-            assertFalse(server.err().contains("Exception"), server::toString);
+            assertContains(server.err(), "up has stopped");
+            assertFalse(server.err().matches("(?s).*(Exception|WARN|not found).*"), server::toString);
         }
     }
 
-    private Container withData() throws IOException {
+    @Test
+    void theJvmFollowsTheLimitsOfItsCgroup() throws Exception {
+        final Container container = image.container()
+                .environment(Map.of("FENCEGATE_JVM_ARGS", "-Xlog:gc+init -XX:-UseSerialGC -XX:+UseG1GC"));
+        try (ControlGroup group = new ControlGroup(400 << 20)) {
+            for (final String command : List.of("up", "acquire")) {
+                final List<String> line = group.joining(container.command(List.of(command, "--help")));
+                assertContains(
+                        Program.start(new ProcessBuilder(line), directory).succeed(),
+                        "total, 1 available",
+                        "Heap Max Capacity: 200M");
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void servesWithOneCpuAndHalfAGibibyte() throws Exception {
+        final Container container = withVolumes();
+        try (ControlGroup group = new ControlGroup(512 << 20);
+                Program server = Program.start(
+                        new ProcessBuilder(group.joining(container.command(List.of("up", "--nodes", "1")))),
+                        directory)) {
+            assertContains(
+                    container.exec(server.awaitReady(), "sh", "-c", WRITE).succeed(), "ACCEPTED");
+            Container.processOne(server).destroy();
+            server.succeed();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void pinsTheEventLoop() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
+        final Map<String, String> settings = Map.of("FENCEGATE_PROFILE", "pinned", "FENCEGATE_GATEWAY_WARMUP", "0");
+        try (Program server = withVolumes().environment(settings).start("up", "--nodes", "1")) {
+            Container.processOne(server.awaitReady()).destroy();
+            server.succeed();
+            assertContains(server.err(), "affinities verified");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aSecondBuildHasTheSameBytes() throws Exception {
+        assertEquals(
+                -1,
+                Files.mismatch(
+                        image.archive(),
+                        Image.build(directory.resolve("an other")).archive()));
+    }
+
+    @Test
+    @Tag("full")
+    void theDockerfilesBuildStepWritesTheSameFiles() throws Exception {
+        final Path rootfs = directory.resolve("rootfs");
+        Program.start(directory, BUILD, "--jdk", System.getProperty("java.home"), "--rootfs", rootfs.toString())
+                .succeed();
+
+        assertEquals(listing(image.rootfs()), listing(rootfs));
+    }
+
+    @Test
+    void theDockerfileHasTheSameConfiguration() throws IOException {
+        assertContains(
+                Files.readString(Image.SOURCES.resolve("Dockerfile")),
+                "\nUSER " + image.config("User").get(0) + "\n",
+                "\nENV " + String.join(" ", image.config("Env")) + "\n",
+                "\nWORKDIR " + image.config("WorkingDir").get(0) + "\n",
+                "\nENTRYPOINT [\"" + image.config("Entrypoint").get(0) + "\"]\n");
+    }
+
+    @Test
+    void chartAndComposeFileNameThisVersion() throws IOException {
+        final String version = image.config("org.opencontainers.image.version").get(0);
+        assertContains(Files.readString(Image.SOURCES.resolve("chart/Chart.yaml")), "appVersion: " + version + "\n");
+        assertContains(Files.readString(Image.SOURCES.resolve("compose.yaml")), "fencegate:" + version + "}");
+    }
+
+    @Test
+    void copiedPackagesComeWithTheirLicences() {
+        for (final String name : List.of("libc6", "dash", "coreutils", "sed", "tar", "openssl")) {
+            assertTrue(Files.isRegularFile(image.rootfs().resolve("usr/share/doc/" + name + "/copyright")), name);
+        }
+        assertTrue(Files.isDirectory(image.rootfs().resolve("opt/java/legal/java.base")));
+    }
+
+    @Test
+    void badArgumentsAreRefused() throws Exception {
+        final String file = directory.resolve("image.tar").toString();
+        assertContains(Program.start(directory, BUILD, "--tag", "Upper:1", file).fail(), "is not NAME:TAG");
+        assertContains(
+                Program.start(directory, BUILD, "--from=" + directory, file).fail(), "neither an unpacked");
+        assertContains(
+                Program.start(directory, BUILD, "--jdk=" + directory, file).fail(), "has no bin/jlink");
+        assertContains(Program.start(directory, BUILD, "--rootfs=" + directory).fail(), "needs a new directory");
+        assertFalse(Files.exists(Path.of(file)));
+
+        final Container secrets = image.container().entrypoint(List.of("create-secrets"));
+        assertContains(secrets.start("/etc/fencegate").fail(), "cannot write to /etc/fencegate as user 10001");
+        assertContains(secrets.start("--kubernetes", "a", "b,DNS:c").fail(), "not a host name");
+        assertContains(secrets.start("--kubernetes", "a", "1.2.3").fail(), "cannot create the certificate");
+    }
+
+    @Test
+    @Tag("full")
+    void createSecretsKeepsWhatExistsAndPrintsWhatTheChartMounts() throws Exception {
+        final Container secrets = withVolumes().entrypoint(List.of("create-secrets"));
+        secrets.start(".").succeed();
+        final List<String> first = listing(directory.resolve("data"));
+        assertEquals("", secrets.start(".").succeed());
+        assertEquals(first, listing(directory.resolve("data")));
+
+        final String printed = image.container()
+                .entrypoint(List.of("create-secrets"))
+                .start("--kubernetes", "a")
+                .succeed();
+        assertContains(printed, "\"a-seal\"", "\"a-credentials\"", "\"a-logins\"", "\"a-tls\"");
+        assertContains(printed, " seal.key: ", " credentials: ", " admin.login: ", " tls.crt: ", " tls.key: ");
+    }
+
+    private Container withVolumes() throws IOException {
         return image.container()
-                .mount(Container.newVolume(directory.resolve("data")), DATA, false)
+                .mount(Container.newVolume(directory.resolve("data")), "/var/lib/fencegate", false)
                 .mount(Container.newVolume(directory.resolve("tmp")), "/tmp", false);
     }
 
-    /** Runs a shell command in a running container, like {@code docker exec}. */
-    private String exec(final Program container, final String script) throws Exception {
-        final Path file = Files.writeString(directory.resolve("data/script"), script);
-        final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(List.of(
-                "nsenter",
-                "--target=" + Container.processOne(container).pid(),
-                "--all",
-                "--root",
-                "--wd",
-                "--setuid=10001",
-                "--setgid=10001",
-                "/usr/bin/env",
-                "-i")));
-        builder.command().addAll(image.config("Env"));
-        builder.command().addAll(List.of("sh", "-e", file.getFileName().toString()));
-        return Program.start(builder, directory).succeed();
+    /** Returns each file's owner, mode, link target and checksum. */
+    private List<String> listing(final Path root) throws Exception {
+        final String find = "cd \"$0\" && find . -mindepth 1 -printf '%p %U:%G %m %l\\n' -type f -exec cksum {} +";
+        return Stream.of(Program.start(directory, "sh", "-c", find, root.toString())
+                        .succeed()
+                        .split("\n"))
+                .sorted()
+                .toList();
     }
 }

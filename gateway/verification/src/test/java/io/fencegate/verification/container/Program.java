@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.testsupport.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,9 +98,12 @@ public final class Program implements AutoCloseable {
     }
 
     /** Waits until a server has printed READY. */
-    public Program awaitReady() {
-        Await.slowlyUntil(() -> out().contains("READY") || !process.isAlive(), this::toString);
-        assertTrue(process.isAlive(), this::toString);
+    public Program awaitReady() throws InterruptedException {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
+        while (!out().contains("READY")) {
+            final boolean hasEnded = process.waitFor(100, TimeUnit.MILLISECONDS);
+            assertTrue(!hasEnded && System.nanoTime() - deadlineNs < 0, () -> "not ready: " + this);
+        }
         return this;
     }
 
@@ -114,7 +116,9 @@ public final class Program implements AutoCloseable {
 
     @Override
     public String toString() {
-        return command + "\n" + out() + err();
+        // A container's command line starts with a long script.
+        final String line = String.join(" ", command);
+        return line.substring(Math.max(0, line.length() - 200)) + "\n" + out() + err();
     }
 
     private static String read(final Path file) {

@@ -1,0 +1,165 @@
+package io.fencegate.verification.container;
+
+import static io.fencegate.verification.container.Program.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.EnvironmentSettings;
+import io.fencegate.app.config.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Renders the Helm chart. */
+final class ChartTest {
+    private Helm helm;
+
+    @BeforeEach
+    void findHelm(@TempDir final Path directory) {
+        Program.assumeInstalled("helm");
+        helm = new Helm(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "proxy.tls.clientCertificates=true",
+                "sequencer.replicas=1,gateway.replicas=1,gateway.pinnedCores=2,bindAddress=::",
+                "sequencer.replicas=5,gateway.replicas=5,gateway.partitions=2,antiAffinity=none",
+                "logins.enabled=false,proxy.tls.enabled=false,proxy.insecure=true,gateway.maintenance=true"
+            })
+    void everyContainerGetsValidSettings(final String values) throws Exception {
+        helm.run("helm lint --strict CHART --set " + values);
+        int checked = 0;
+        for (final Node object : render("--set " + values)) {
+            final List<Node> containers =
+                    new ArrayList<>(object.at("spec.template.spec.containers").items());
+            containers.addAll(object.at("spec.template.spec.initContainers").items());
+            for (final Node container : containers) {
+                final Map<String, String> variables = environment(container);
+                variables.remove("FENCEGATE_PROFILE");
+                final EnvironmentSettings settings = new EnvironmentSettings(variables);
+                assertEquals(variables.size(), settings.sources().size(), variables::toString);
+                Configuration.of(Settings.own(), settings.sources());
+                checked++;
+            }
+        }
+        assertTrue(checked >= 3, "containers=" + checked);
+    }
+
+    @Test
+    void onlyTheServersGetTheSealKeyAndOnlyTheProxyTheTlsKey() throws Exception {
+        final List<Node> objects = render("--set secrets.tls=issued");
+
+        final List<String> servers = List.of("a-seal", "a-credentials", "a-logins");
+        assertEquals(servers, secrets(find(objects, "StatefulSet", "a-sequencer")));
+        assertEquals(servers, secrets(find(objects, "StatefulSet", "a-gateway-0")));
+        assertEquals(List.of("issued"), secrets(find(objects, "Deployment", "a-proxy")));
+        assertFalse(objects.stream().anyMatch(object -> object.text("kind").equals("Secret")));
+    }
+
+    @Test
+    void eachPartitionHasItsOwnMembersBudgetAndPolicy() throws Exception {
+        final List<Node> objects = render("--namespace n --set gateway.partitions=2");
+
+        final Node second = find(objects, "StatefulSet", "a-gateway-1");
+        final Map<String, String> variables = environment(second.at("spec.template.spec.containers.0"));
+        assertEquals("1/2", variables.get("FENCEGATE_GATEWAY_PARTITION"));
+        assertTrue(
+                variables.get("FENCEGATE_GATEWAY_MEMBERS").startsWith("a-gateway-1-0.a-gateway.n.svc.cluster.local:"));
+        assertEquals(variables, environment(second.at("spec.template.spec.initContainers.0")));
+        final Node pods = second.at("spec.selector");
+        assertContains(pods.toString(), "partition=1");
+        assertEquals(pods, find(objects, "PodDisruptionBudget", "a-gateway-1").at("spec.selector"));
+        assertEquals(
+                pods,
+                second.at("spec.template.spec.affinity.podAntiAffinity")
+                        .at("requiredDuringSchedulingIgnoredDuringExecution.0.labelSelector"));
+        final Node policy = find(objects, "NetworkPolicy", "a-gateway-1").at("spec");
+        assertEquals(pods, policy.at("podSelector"));
+        assertEquals(
+                List.of(pods),
+                policy.at("ingress").items().stream()
+                        .filter(rule -> rule.text("ports").contains("13145"))
+                        .map(rule -> rule.at("from.0.podSelector"))
+                        .toList());
+    }
+
+    @Test
+    void settingsArriveAsTheyWereWritten() throws Exception {
+        Files.writeString(helm.directory().resolve("values.yaml"), """
+                settings:
+                  fences.capacity: 10000000
+                  log.format: text
+                gateway:
+                  settings:
+                    log: {format: json}
+                    client.label: 'a "b" $(HOME)'
+                    journal.retain.age: ""
+                """);
+        final Map<String, String> variables = environment(
+                find(render("-f values.yaml"), "StatefulSet", "a-gateway-0").at("spec.template.spec.containers.0"));
+
+        assertEquals("10000000", variables.get("FENCEGATE_FENCES_CAPACITY"));
+        assertEquals("json", variables.get("FENCEGATE_LOG_FORMAT"));
+        assertEquals("a \"b\" $$(HOME)", variables.get("FENCEGATE_CLIENT_LABEL"));
+        assertEquals("\"\"", variables.get("FENCEGATE_JOURNAL_RETAIN_AGE"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    a --set gateway.replicas=2                      | 1, 3, 5
+                    a --set gateway.replica=3                       | replica
+                    a --set gateway.pinnedCores=1                   | must be 0 or at least 2
+                    a --set proxy.tls.enabled=false                 | set proxy.insecure=true
+                    a --set logins.enabled=false                    | set proxy.insecure=true
+                    a --set proxy.sharedMemory=64Mi                 | at least 256Mi
+                    a --set gateway.resources.limits.memory=256Mi   | at least 512Mi
+                    a --set gateway.storage.size=10m                | size
+                    a --set settings.journal.durability=disk        | which the chart decides
+                    a --set gateway.settings.journal.directory=/tmp | which the chart decides
+                    a --set settings.FENCEGATE_LOG_FORMAT=json      | not a setting's name
+                    a.b                                             | is part of host names
+                    """)
+    void badValuesAreRefused(final String arguments, final String error) throws Exception {
+        assertContains(
+                helm.start("helm template " + arguments.replaceFirst("( |$)", " CHART "))
+                        .fail(),
+                error);
+    }
+
+    private List<Node> render(final String options) throws Exception {
+        return Node.parse(helm.run("helm template a CHART " + options)).items();
+    }
+
+    private static Node find(final List<Node> objects, final String kind, final String name) {
+        return objects.stream()
+                .filter(object -> object.text("kind").equals(kind)
+                        && object.text("metadata.name").equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + kind + " " + name));
+    }
+
+    private static Map<String, String> environment(final Node container) {
+        return container.at("env").items().stream()
+                .collect(Collectors.toMap(variable -> variable.text("name"), variable -> variable.text("value")));
+    }
+
+    private static List<String> secrets(final Node workload) {
+        return workload.at("spec.template.spec.volumes").items().stream()
+                .filter(volume -> volume.at("secret").value() != null)
+                .map(volume -> volume.text("secret.secretName"))
+                .toList();
+    }
+}

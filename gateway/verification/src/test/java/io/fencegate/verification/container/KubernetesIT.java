@@ -1,0 +1,102 @@
+package io.fencegate.verification.container;
+
+import static io.fencegate.verification.container.Program.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.testsupport.Await;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs the chart through a real API server, in a namespace that enforces the restricted Pod Security level. */
+@Timeout(600)
+final class KubernetesIT {
+    private static final ControlPlane CONTROL_PLANE = new ControlPlane();
+
+    private static Helm helm;
+
+    @BeforeAll
+    @Timeout(600)
+    static void start(@TempDir final Path directory) throws Exception {
+        Program.assumeInstalled("helm", "kubectl", "kube-apiserver", "kube-controller-manager", "etcd", "openssl");
+        helm = new Helm(directory);
+        CONTROL_PLANE.start(helm);
+        helm.run("kubectl create namespace test");
+        helm.run("kubectl label namespace test pod-security.kubernetes.io/enforce=restricted");
+        Await.slowlyUntil(() -> helm.start("kubectl get serviceaccount default").exitCode() == 0, () -> "an account");
+        assertContains(helm.start("kubectl run plain --image none").fail(), "violates PodSecurity");
+    }
+
+    @AfterAll
+    static void stop() {
+        CONTROL_PLANE.close();
+    }
+
+    @Test
+    void theDefaultsAreAdmittedAndTheShapeChangesOnlyInMaintenance() throws Exception {
+        helm.run("helm install a CHART");
+        awaitPods("a", 8);
+        final String generations = "kubectl get statefulset/a-sequencer statefulset/a-gateway-0 deployment/a-proxy"
+                + " -o jsonpath={.items[*].metadata.generation}";
+        helm.run("helm upgrade a CHART");
+        assertEquals("1 1 1", helm.run(generations), "an upgrade without changes restarts nothing");
+
+        assertContains(
+                helm.start("helm upgrade a CHART --set sequencer.replicas=5").fail(), "sequencer.replicas is 3");
+        assertContains(
+                helm.start("helm upgrade a CHART --set gateway.partitions=2").fail(), "gateway.partitions is 1");
+        assertEquals(List.of("sh"), commandsAfterUpgrade("gateway.partitions=2,gateway.maintenance=true"));
+        assertEquals(List.of("null"), commandsAfterUpgrade("gateway.partitions=2"));
+    }
+
+    @Test
+    void aPinnedSingleGatewayHasTheClassThatTheCpuManagerPins() throws Exception {
+        helm.run("helm install b CHART --set sequencer.replicas=1,gateway.replicas=1,gateway.pinnedCores=2"
+                + ",proxy.replicas=0,networkPolicy.monitoring[0].namespaceSelector.matchLabels.team=monitoring");
+        final Node gateway = awaitPods("b", 2).get(0);
+
+        assertEquals("b-gateway-0-0", gateway.text("metadata.name"));
+        assertEquals("b-gateway", gateway.text("spec.subdomain"));
+        assertEquals("Guaranteed", gateway.text("status.qosClass"));
+        assertEquals("2", gateway.text("spec.containers.0.resources.limits.cpu"));
+        assertEquals("Always", gateway.text("spec.initContainers.1.restartPolicy"));
+    }
+
+    /** Upgrades the release a and deletes its six gateway pods. Returns the entry points of the new ones. */
+    private static List<String> commandsAfterUpgrade(final String values) throws Exception {
+        final String gateways = "a,app.kubernetes.io/component=gateway";
+        helm.run("helm upgrade a CHART --set " + values);
+        Await.slowlyUntil(
+                () -> Node.parse(helm.run("kubectl get statefulsets -o yaml")).at("0.items").items().stream()
+                        .allMatch(set -> set.text("metadata.generation").equals(set.text("status.observedGeneration"))),
+                () -> "the controller");
+        helm.run("kubectl delete pod --wait=false -l app.kubernetes.io/instance=" + gateways);
+        return awaitPods(gateways, 6).stream()
+                .map(pod -> pod.text("spec.containers.0.command.0"))
+                .distinct()
+                .toList();
+    }
+
+    private static List<Node> awaitPods(final String release, final int count) throws Exception {
+        final List<Node> found = new ArrayList<>();
+        Await.slowlyUntil(
+                () -> {
+                    found.clear();
+                    found.addAll(pods(release));
+                    return found.size() == count;
+                },
+                () -> count + " pods of " + release + ", found " + found.size());
+        return found;
+    }
+
+    private static List<Node> pods(final String release) throws Exception {
+        return Node.parse(helm.run("kubectl get pods -o yaml -l app.kubernetes.io/instance=" + release))
+                .at("0.items")
+                .items();
+    }
+}
