@@ -36,7 +36,8 @@ public final class HostAddresses implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** Returns a host's addresses, and may block. */
-    interface NameService {
+    public interface NameService {
+        /** Returns at least one address. */
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
 
@@ -45,7 +46,8 @@ public final class HostAddresses implements AutoCloseable {
         this(InetAddress::getAllByName, INTERVAL_MS, listener);
     }
 
-    HostAddresses(final NameService service, final long intervalMs, final Consumer<String> listener) {
+    /** Uses another name service and interval than the JVM's and one second. */
+    public HostAddresses(final NameService service, final long intervalMs, final Consumer<String> listener) {
         this.service = service;
         this.intervalMs = intervalMs;
         this.listener = listener;

@@ -50,8 +50,13 @@ final class FirewalledNetwork implements AutoCloseable {
     }
 
     FirewalledNetwork(final Path directory, final String ports) throws IOException {
+        this(directory, SETUP, ports);
+    }
+
+    /** Sets the namespace up with another script, which gets {@code argument} as $0, prints ready, and stays. */
+    FirewalledNetwork(final Path directory, final String setup, final String argument) throws IOException {
         this.directory = directory;
-        holder = new ProcessBuilder("sh", "-c", "exec unshare --net sh -c \"$0\" $1", SETUP, ports)
+        holder = new ProcessBuilder("sh", "-c", "exec unshare --net sh -c \"$0\" $1", setup, argument)
                 .redirectErrorStream(true)
                 .start();
         processes.add(holder);

@@ -218,7 +218,7 @@ class ProxyTest {
     }
 
     /** Speaks enough RESP2 for arguments and replies of one line. */
-    private static final class Connection implements AutoCloseable {
+    static final class Connection implements AutoCloseable {
         private final Socket socket;
         private final BufferedReader in;
 

@@ -8,6 +8,7 @@ import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.client.link.ClientNameResolver;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.codecs.net.HostAddresses;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,7 +91,7 @@ public final class EmbeddedDriver {
             context.sendChannelEndpointSupplier(RequestEndpoint::new);
         }
         if (context.nameResolver() == null) {
-            context.nameResolver(new ClientNameResolver());
+            context.nameResolver(new ClientNameResolver(new HostAddresses(message -> {})));
         }
         return MediaDriver.launch(ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)

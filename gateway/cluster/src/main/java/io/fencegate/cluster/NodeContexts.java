@@ -22,6 +22,7 @@ import io.fencegate.cluster.driver.MemberSendEndpoint;
 import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.integrity.FrameChecksum;
+import io.fencegate.codecs.net.HostAddresses;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -111,7 +112,7 @@ final class NodeContexts {
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, listener))
+                .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, new HostAddresses(listener)))
                 .asyncExecutorThreadFactory(threadFactory(ClusterThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
                 .timerIntervalNs(

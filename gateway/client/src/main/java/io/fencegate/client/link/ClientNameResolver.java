@@ -11,7 +11,12 @@ import java.net.InetAddress;
  * <p>Thread-safe.
  */
 public final class ClientNameResolver extends DefaultNameResolver {
-    private final HostAddresses addresses = new HostAddresses(message -> {});
+    private final HostAddresses addresses;
+
+    /** Creates a resolver that closes {@code addresses} with its driver. */
+    public ClientNameResolver(final HostAddresses addresses) {
+        this.addresses = addresses;
+    }
 
     @Override
     public InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {

@@ -5,7 +5,6 @@ import io.fencegate.codecs.net.HostAddresses;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Lets a node's media driver resolve only the members' names, localhost and literal addresses, and never wait long for
@@ -27,17 +26,17 @@ public final class MemberNameResolver extends DefaultNameResolver {
      *
      * @param hosts the members' host names or addresses
      * @param ownHost this member's, which stands for {@code bindAddress} until it resolves
-     * @param listener receives a line when a name stops resolving, resolves again, or moves
+     * @param addresses looks up the names; closed with the driver
      */
     public MemberNameResolver(
             final Collection<String> hosts,
             final String ownHost,
             final InetAddress bindAddress,
-            final Consumer<String> listener) {
+            final HostAddresses addresses) {
         this.hosts = Set.copyOf(hosts);
         this.ownHost = ownHost;
         this.bindAddress = bindAddress;
-        addresses = new HostAddresses(listener);
+        this.addresses = addresses;
     }
 
     /** Returns whether an error only says that one of these hosts does not resolve. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.fencegate.codecs.net.HostAddresses;
 import io.fencegate.testsupport.Await;
 import java.net.InetAddress;
 import java.util.List;
@@ -17,7 +18,10 @@ class MemberNameResolverTest {
 
     private static MemberNameResolver resolverOf(final String peer) {
         return new MemberNameResolver(
-                List.of("localhost", peer), "localhost", InetAddress.getLoopbackAddress(), line -> {});
+                List.of("localhost", peer),
+                "localhost",
+                InetAddress.getLoopbackAddress(),
+                new HostAddresses(line -> {}));
     }
 
     private static InetAddress resolve(final MemberNameResolver names, final String name) {

@@ -1,0 +1,90 @@
+package io.fencegate.app;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.link.ClientNameResolver;
+import io.fencegate.cluster.driver.MemberNameResolver;
+import io.fencegate.cluster.driver.MemberSendEndpoint;
+import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.testsupport.Await;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A publication follows its name although the old address still responds, as when two containers swap addresses. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
+class MovedNameTest {
+    private static final int STREAM_ID = 1;
+
+    private volatile String address = "127.0.0.1";
+    private final HostAddresses addresses =
+            new HostAddresses(host -> InetAddress.getAllByName(address), 20, message -> {});
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ofAMember(final boolean isLog) {
+        final MemberNameResolver names =
+                new MemberNameResolver(List.of("peer"), "localhost", InetAddress.getLoopbackAddress(), addresses);
+        assertFollows(MediaDriver.launch(MemberSendEndpoint.install(context()).nameResolver(names)), isLog);
+    }
+
+    @Test
+    void ofAClient() {
+        assertFollows(EmbeddedDriver.launch(context().nameResolver(new ClientNameResolver(addresses))), false);
+    }
+
+    private MediaDriver.Context context() {
+        return new MediaDriver.Context()
+                .aeronDirectoryName(directory.resolve("driver").toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))
+                .reResolutionCheckIntervalNs(TimeUnit.MILLISECONDS.toNanos(20))
+                .publicationTermBufferLength(64 * 1024)
+                .dirDeleteOnShutdown(true);
+    }
+
+    private void assertFollows(final MediaDriver driver, final boolean hasDestinations) {
+        try (driver;
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            final Subscription before = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
+            final String port =
+                    Await.value(before::resolvedEndpoint, () -> "no port").split(":")[1];
+            final Subscription after = aeron.addSubscription("aeron:udp?endpoint=127.0.0.2:" + port, STREAM_ID);
+            final String channel = "aeron:udp?endpoint=peer:" + port;
+            Await.until(() -> addresses.resolve("peer") != null);
+            final Publication publication = aeron.addExclusivePublication(
+                    hasDestinations ? "aeron:udp?control-mode=manual" : channel, STREAM_ID);
+            if (hasDestinations) {
+                publication.addDestination(channel);
+            }
+            awaitMessage(publication, before);
+
+            address = "127.0.0.2";
+
+            awaitMessage(publication, after);
+        }
+    }
+
+    private static void awaitMessage(final Publication publication, final Subscription subscription) {
+        Await.slowlyUntil(
+                () -> publication.offer(new UnsafeBuffer(new byte[1])) > 0
+                        && subscription.poll((buffer, offset, length, header) -> {}, 1) > 0,
+                () -> "nothing arrives at " + subscription.channel());
+    }
+}
