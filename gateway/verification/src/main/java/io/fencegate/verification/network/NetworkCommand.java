@@ -88,7 +88,7 @@ public final class NetworkCommand extends IsolatedCommand {
 
     @Option(
             names = "--quick-jvm",
-            description = "Tune the servers' JVMs for start-up, which shortens a run; default: the shipped settings.")
+            description = "Tune the servers' JVMs for start-up and skip most warm-up; default: the shipped settings.")
     private boolean isQuickJvm;
 
     @Option(names = "--short-run", hidden = true, description = "As --quick-jvm, on the checkout's own jars.")
@@ -172,6 +172,9 @@ public final class NetworkCommand extends IsolatedCommand {
                 : isQuickJvm ? Installation.Kind.QUICK : Installation.Kind.AS_SHIPPED;
         final Map<String, String> all = new LinkedHashMap<>();
         all.put(Settings.FENCES_CAPACITY.name(), Integer.toString(LogWorkload.FENCES));
+        if (kind != Installation.Kind.AS_SHIPPED) {
+            all.put(Settings.GATEWAY_WARM_UP.name(), "100");
+        }
         all.putAll(settings);
         final Path images = disk == null ? null : disk.toAbsolutePath();
         final Deployment deployment =
