@@ -144,6 +144,19 @@
             <validValue name="ADD">1</validValue>
             <validValue name="RETIRE">2</validValue>
         </enum>
+        <enum name="RegistryAction" encodingType="uint8" description="A request to the registry of journals">
+            <validValue name="CREATE">1</validValue>
+            <validValue name="DECLARE">2</validValue>
+            <validValue name="ADOPT">3</validValue>
+            <validValue name="FORGET">4</validValue>
+        </enum>
+        <enum name="RegistryOutcome" encodingType="uint8" description="The result of a request to the registry of journals">
+            <validValue name="UNCHANGED">1</validValue>
+            <validValue name="CHANGED">2</validValue>
+            <validValue name="TAKEN">10</validValue>
+            <validValue name="OVERLAP">11</validValue>
+            <validValue name="UNPROVEN">12</validValue>
+        </enum>
         <enum name="Right" encodingType="uint8" description="A right at the sequencer, as its bit in a mask">
             <validValue name="ACQUIRE">1</validValue>
             <validValue name="REVOKE">2</validValue>

@@ -16,6 +16,8 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.core.registry.RegistryAction;
+import io.fencegate.core.registry.RegistryOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -53,6 +55,8 @@ class ProtocolPagesTest {
         assertRow("KeyAction", SealKey.Action.values(), SealKey.Action::code);
         assertRow("Right", Right.values(), Right::bit);
         assertRow("LeaseLimit", LeaseLimit.values(), LeaseLimit::code);
+        assertRow("RegistryAction", RegistryAction.values(), RegistryAction::code);
+        assertRow("RegistryOutcome", RegistryOutcome.values(), RegistryOutcome::code);
         assertRow("LoginRefusal", LoginRefusal.values(), LoginRefusal::code);
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.sequencer.ingress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.access.AccessChange;
@@ -209,7 +210,7 @@ class IngressAdapterTest {
         calls.clear();
 
         acquire();
-        header.wrap(buffer, OFFSET).version(2);
+        header.wrap(buffer, OFFSET).version(WireLimits.COMMAND_VERSION + 1);
         adapter.onMessage(buffer, OFFSET, length);
         assertRefused("version");
 

@@ -11,6 +11,7 @@ import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
+import io.fencegate.codecs.wire.JournalsDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
@@ -32,6 +33,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.registry.RegistryOutcome;
 import io.fencegate.sequencer.WireCommands;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
@@ -404,6 +406,15 @@ final class ServiceRig {
                 final LimitsDecoder d = new LimitsDecoder().wrapAndApplyHeader(in, offset, h);
                 yield "Limits request=" + d.requestId() + " revision=" + d.revision() + " "
                         + LeaseLimit.all(limit -> d.values(limit.code() - 1));
+            }
+            case JournalsDecoder.TEMPLATE_ID -> {
+                final JournalsDecoder d = new JournalsDecoder().wrapAndApplyHeader(in, offset, h);
+                final List<String> journals = new ArrayList<>();
+                d.journal()
+                        .forEach(one -> journals.add(one.partitionIndex() + "/" + one.partitionCount() + "="
+                                + one.journalId() + "@" + one.location()));
+                yield RegistryOutcome.ofCode(d.outcome()) + " " + journals + " complete=" + d.complete() + " more="
+                        + d.more();
             }
             case AccessDecoder.TEMPLATE_ID -> access(new AccessDecoder().wrapAndApplyHeader(in, offset, h));
             case HolderIdentityDecoder.TEMPLATE_ID -> {
