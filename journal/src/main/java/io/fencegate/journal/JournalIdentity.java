@@ -6,12 +6,9 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -92,6 +89,15 @@ public record JournalIdentity(long journalId, long floor) {
         }
     }
 
+    /** Gives a split's child its parent's floor, or the operator's if that is higher. */
+    static void handOver(final JournalDirectory parent, final JournalDirectory child, final Floor floor)
+            throws IOException {
+        final long declared = Math.max(floorOf(parent), floor.token());
+        if (declared > 0) {
+            write(child.declaredFloor(), declared);
+        }
+    }
+
     /** Returns the reserved ID, or else a random one. */
     static long idOfNew(final JournalDirectory directory) {
         return read(directory.reservedId()).orElseGet(() -> new SecureRandom().nextLong());
@@ -133,11 +139,6 @@ public record JournalIdentity(long journalId, long floor) {
     }
 
     private static void write(final Path file, final long value) throws IOException {
-        final Path temporary = Files.writeString(JournalDirectory.fresh(file), value + "\n");
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        JournalDirectory.sync(file.getParent());
+        FileCopy.writeAtomically(file, value + "\n");
     }
 }

@@ -59,14 +59,15 @@ public final class Preparation {
      */
     public record Result(State state, OptionalLong journalId, boolean isRegistered) {}
 
-    public Preparation(final Site site, final Terminal terminal) {
-        this(site, new SequencerRegistry(site.configuration(), terminal), terminal::printNotice);
+    /** {@code checkWait} is the wait for a response of the registry that is not essential. */
+    public Preparation(final Site site, final Duration checkWait, final Terminal terminal) {
+        this(site, new SequencerRegistry(site.configuration(), terminal), checkWait, terminal::printNotice);
     }
 
-    Preparation(final Site site, final Registry registry, final Consumer<String> notices) {
+    Preparation(final Site site, final Registry registry, final Duration checkWait, final Consumer<String> notices) {
         this.site = site;
         this.notices = notices;
-        registration = new Registration(site, registry, notices);
+        registration = new Registration(site, registry, checkWait, notices);
     }
 
     /**
@@ -77,13 +78,17 @@ public final class Preparation {
      * @throws CommandException if the gateway may not start
      */
     public Result run(final Floor floor, final Duration wait) {
-        return locked(() -> {
-            final Result result = site.isMember() ? prepareMember(floor, wait) : prepareSingle(floor, wait);
+        final Supplier<Result> work = () -> site.isMember() ? prepareMember(floor, wait) : prepareSingle(floor, wait);
+        // A restart writes nothing that it can do without, because a gateway starts on a full disk too.
+        final Result result = explained(() -> hasJournal() && !floor.isTold() ? work.get() : locked(work));
+        try {
             if (result.state() != State.EMPTY) {
                 DataDirectory.markJournal(site.directory());
             }
-            return result;
-        });
+        } catch (final CommandException unwritable) {
+            notices.accept("cannot record that this directory has had a journal: " + unwritable.getMessage());
+        }
+        return result;
     }
 
     /**
@@ -98,7 +103,7 @@ public final class Preparation {
             return floor;
         }
         try {
-            return locked(() -> registerFirstStart(floor));
+            return explained(() -> hasJournal() ? floor : locked(() -> registerFirstStart(floor)));
         } catch (final CommandException refused) {
             throw refused.exitCode() == ExitCode.REFUSED
                     ? new CommandException(ExitCode.USAGE, refused.getMessage(), refused.details())
@@ -108,7 +113,7 @@ public final class Preparation {
 
     private Floor registerFirstStart(final Floor floor) {
         if (!site.isMember()) {
-            if (!new JournalDirectory(site.journal()).holdsJournal()) {
+            if (!hasJournal()) {
                 registration.reserve(site.journal(), floor, null);
             }
             return floor;
@@ -121,7 +126,7 @@ public final class Preparation {
 
     private Result prepareSingle(final Floor floor, final Duration wait) {
         final Path journal = site.journal();
-        if (new JournalDirectory(journal).holdsJournal()) {
+        if (hasJournal()) {
             JournalIdentity.requireUsable(journal, floor);
             PartitionFile.claim(journal, site.partition(), true);
             if (floor.isTold()) {
@@ -141,7 +146,7 @@ public final class Preparation {
             notices.accept("--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
                     + " to raise the floor of an existing journal, see: fencegate journal import --help");
         }
-        if (hasEntries(site.journal())) {
+        if (hasJournal()) {
             return adoptForMember(site.journal());
         }
         if (mayCreate && isPrepared(floor)) {
@@ -225,6 +230,11 @@ public final class Preparation {
         return Files.exists(prepared());
     }
 
+    /** Whatever is in a member's journal directory is the member's to check. */
+    private boolean hasJournal() {
+        return site.isMember() ? hasEntries(site.journal()) : new JournalDirectory(site.journal()).holdsJournal();
+    }
+
     private boolean hasMemberData() {
         return hasEntries(site.journal()) || Files.exists(sibling(".copy")) || Files.exists(sibling(".damaged"));
     }
@@ -247,6 +257,14 @@ public final class Preparation {
                 site.directory(), site.isMember() ? "init" + site.node().getAsInt() : "init");
         try {
             return work.get();
+        } finally {
+            lock.close();
+        }
+    }
+
+    private <T> T explained(final Supplier<T> work) {
+        try {
+            return work.get();
         } catch (final FloorMissingException copy) {
             throw new CommandException(
                     ExitCode.REFUSED,
@@ -262,8 +280,6 @@ public final class Preparation {
                     ExitCode.USAGE,
                     "cannot use the journal directory: dir=" + site.journal() + " reason=" + Failures.describe(unusable)
                             + "; make sure that it is a writable directory with free space");
-        } finally {
-            lock.close();
         }
     }
 }

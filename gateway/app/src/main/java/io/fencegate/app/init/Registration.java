@@ -22,11 +22,9 @@ import org.agrona.IoUtil;
  * <p>Runs on the main thread.
  */
 final class Registration {
-    /** The wait for a response that is not essential. */
-    static final Duration SHORT_WAIT = Duration.ofSeconds(5);
-
     private final Site site;
     private final Registry registry;
+    private final Duration checkWait;
     private final Consumer<String> notices;
 
     /** The registry's decision about a new journal. */
@@ -39,9 +37,10 @@ final class Registration {
         COPY
     }
 
-    Registration(final Site site, final Registry registry, final Consumer<String> notices) {
+    Registration(final Site site, final Registry registry, final Duration checkWait, final Consumer<String> notices) {
         this.site = site;
         this.registry = registry;
+        this.checkWait = checkWait;
         this.notices = notices;
     }
 
@@ -129,8 +128,9 @@ final class Registration {
 
     private RegistryPage tryChange(final JournalChange change) {
         try {
-            return registry.change(change, SHORT_WAIT);
-        } catch (final CommandException failed) {
+            return registry.change(change, checkWait);
+        } catch (final RuntimeException failed) {
+            // Also if the client's media driver cannot start.
             notices.accept("going on without the registry, so a second gateway for this partition is not detected: "
                     + failed.getMessage());
             return null;

@@ -35,9 +35,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
      */
     public Site requireValid() {
         DataDirectory.requireNoBackup(directory);
-        if (PartitionDirectories.countOf(directory) > 0) {
-            throw usage("the directory holds the partitions of fencegate up, which needs no init: dir=" + directory);
-        }
+        PartitionDirectories.requireOneGateway(directory);
         if (node.isEmpty()) {
             if (Settings.isReplicated(configuration)) {
                 throw usage("each member of a replicated gateway is prepared on its own; pass --node I");

@@ -52,7 +52,7 @@ public final class Gateways {
     private static final long SESSION_LENGTH = 128 << 10;
 
     private static final String FLOOR_ADVICE = "; if the journal's volume is not mounted, mount it."
-            + " If this gateway is new, or nothing was written since the copy was taken, start it once"
+            + " If this gateway is new, run fencegate init. If nothing was written since the copy was taken, start it once"
             + " with --floor 0. Otherwise start it once with --floor TOKEN, using a newly issued token"
             + " (fencegate acquire ANY-NAME --ttl 1s --json), which is higher than all earlier ones";
 

@@ -61,6 +61,9 @@ public final class GatewayCommand extends ServerCommand {
     @Mixin
     private FloorOption floor;
 
+    @Mixin
+    private CheckWaitOption checkWait;
+
     public GatewayCommand(final Terminal terminal) {
         super(terminal, "gateway");
     }
@@ -121,6 +124,6 @@ public final class GatewayCommand extends ServerCommand {
     }
 
     private Floor floorOf(final Site site) {
-        return new Preparation(site, terminal()).beforeStart(floor.floor(site.configuration()));
+        return new Preparation(site, checkWait.duration(), terminal()).beforeStart(floor.floor(site.configuration()));
     }
 }

@@ -61,6 +61,9 @@ public final class InitCommand implements Callable<Integer> {
     @Mixin
     private FloorOption floor;
 
+    @Mixin
+    private CheckWaitOption checkWait;
+
     @Option(
             names = "--wait",
             paramLabel = "TIME",
@@ -83,7 +86,7 @@ public final class InitCommand implements Callable<Integer> {
                 ? OptionalInt.empty()
                 : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
         final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
-        print(site, new Preparation(site, terminal).run(floor.floor(configuration), wait));
+        print(site, new Preparation(site, checkWait.duration(), terminal).run(floor.floor(configuration), wait));
         return ExitCode.DONE.code();
     }
 
