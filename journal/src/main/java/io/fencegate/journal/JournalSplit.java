@@ -45,8 +45,6 @@ public final class JournalSplit implements AutoCloseable {
     /** The file in a retired journal that holds the new number of partitions. */
     private static final String INTO_FILE = "split-into";
 
-    private static final String DECLARED_FLOOR_FILE = "declared.floor";
-
     private final JournalDirectory directory;
     private final WriterLock lock;
     private RetentionLock retentionLock;
@@ -181,23 +179,12 @@ public final class JournalSplit implements AutoCloseable {
                 progress.accept("verifying " + child.directory().root());
                 child.finish();
                 origin.handOver(child.directory(), isRestored);
-                copyDeclaredFloor(child.directory(), floor);
+                JournalIdentity.handOver(directory, child.directory(), floor);
                 FileCopy.syncDirectories(child.directory().root());
                 JournalBackup.verify(child.directory().root(), child.position(), journal());
             }
         } finally {
             CloseHelper.closeAll(children);
-        }
-    }
-
-    /** The sequencer's registry knows a journal by its ID and the highest floor that an operator has given it. */
-    private void copyDeclaredFloor(final JournalDirectory child, final Floor floor) throws IOException {
-        final Path file = journal().resolve(DECLARED_FLOOR_FILE);
-        final String text =
-                Files.exists(file) ? FileCopy.readStart(file, Long.SIZE).strip() : "";
-        final long declared = Math.max(text.matches("\\d{1,18}") ? Long.parseLong(text) : 0, floor.token());
-        if (declared > 0) {
-            FileCopy.writeAtomically(child.root().resolve(DECLARED_FLOOR_FILE), declared + "\n");
         }
     }
 
