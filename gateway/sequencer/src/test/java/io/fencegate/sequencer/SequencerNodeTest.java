@@ -289,11 +289,12 @@ class SequencerNodeTest {
         try (SequencerNode node =
                 SequencerNode.launch(config(), new NoOpService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
-            final Field host = SequencerNode.class.getDeclaredField("node");
+            final Field host = SequencerNode.class.getDeclaredField("runs");
             host.setAccessible(true);
             final Field container = ClusterNode.class.getDeclaredField("container");
             container.setAccessible(true);
-            final Aeron.Context service = ((ClusteredServiceContainer) container.get(host.get(node)))
+            final Aeron.Context service = ((ClusteredServiceContainer) container.get(
+                            ((SequencerRepairs) host.get(node)).latest().node()))
                     .context()
                     .aeron()
                     .context();
