@@ -75,7 +75,7 @@ class PartitionsTest {
                     "--",
                     "/bin/true");
             assertEquals(1, lock.exitCode(), lock.err());
-            assertTrue(lock.err().contains("WRONG_PARTITION"), lock.err());
+            assertTrue(lock.err().contains("WRONG_PARTITION") && lock.err().contains("partitions=2"), lock.err());
             final InProcess delete = InProcess.run(
                     "delete", OF_FIRST, "--dir", directory.resolve("system").toString());
             assertTrue(delete.err().contains("fencegate revoke"), delete.err());
@@ -194,8 +194,8 @@ class PartitionsTest {
     }
 
     private static void assertWrongPartition(final Executable call) {
-        assertEquals(
-                Verdict.WRONG_PARTITION,
-                assertThrows(RefusedException.class, call).verdict());
+        final RefusedException refused = assertThrows(RefusedException.class, call);
+        assertEquals(Verdict.WRONG_PARTITION, refused.verdict());
+        assertTrue(refused.getMessage().contains("partitions=2"), refused.getMessage());
     }
 }

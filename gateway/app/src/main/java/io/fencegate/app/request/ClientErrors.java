@@ -260,7 +260,8 @@ final class ClientErrors {
                         + " or delete resources";
             case WRONG_PARTITION ->
                 "the resource belongs to another partition than this gateway;"
-                        + " list the gateways of all partitions in order, separated by semicolons";
+                        + " list the gateways of all partitions in order, separated by semicolons, in --url, --gateway or"
+                        + " client.gateway.channel (a split adds partitions)";
             case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";

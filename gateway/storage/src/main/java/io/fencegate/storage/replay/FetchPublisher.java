@@ -98,7 +98,8 @@ final class FetchPublisher implements LogBounds {
         start(correlationId, verdict)
                 .incarnation(0)
                 .offsetFirst(0)
-                .offsetNext(0)
+                .offsetNext(
+                        verdict == Verdict.WRONG_PARTITION ? source.partition().count() : 0)
                 .recordOffset(0);
         return finish();
     }
