@@ -1,10 +1,13 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Invocation;
 import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,6 +126,26 @@ final class BackupSteps {
         partition.load().expectRestore();
         newest = null;
         targets++;
+    }
+
+    /** Restores a new backup and splits it in two. Each child moves to a gateway of its own, and is compared. */
+    void split() {
+        backUp();
+        final int count = 2 * PartitionModel.COUNT;
+        try (Gateway parent = partition.newTrialGateway()) {
+            final Path directory = parent.nodes().get(0).disk().root();
+            restoreInto(parent, newest.directory);
+            product.run("journal", "split", "--partitions", count, "--dir", directory, parent.options());
+            for (int index = partition.model().index(); index < count; index += PartitionModel.COUNT) {
+                try (Gateway child = partition.newTrialGateway(new Partition(index, count))) {
+                    final Path journal = child.nodes().get(0).journal();
+                    Shell.run("cp", "-a", directory + "/partition" + index + "/journal", journal.toString());
+                    child.start();
+                    partition.contents().checkGateway(child, partition.model(), newest.range.positionLast());
+                    product.verify(List.of(journal));
+                }
+            }
+        }
     }
 
     /** Points the commands that change a journal at a backup. They must refuse, and every backup must still verify. */

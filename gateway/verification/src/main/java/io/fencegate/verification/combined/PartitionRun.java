@@ -1,6 +1,7 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.Followers;
 import io.fencegate.verification.combined.client.WriteLoad;
@@ -82,17 +83,27 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns a stopped gateway with empty disks at the partition's address. */
     Gateway newGateway(final int size, final boolean isNew) {
-        return newGateway(size, portOf(model.index()), isNew);
+        return new Gateway(
+                product, layout(model.index(), size, portOf(model.index()), isNew), PartitionModel.COUNT, true);
     }
 
     /** Returns a stopped single gateway with an empty disk at an address that the load does not know. */
     Gateway newTrialGateway() {
-        return newGateway(1, portOf(PartitionModel.COUNT + model.index()), false);
+        return new Gateway(product, layout(model.index(), 1, trialPort(), false));
     }
 
-    private Gateway newGateway(final int size, final int port, final boolean isNew) {
+    /** Like {@link #newTrialGateway}, for a journal that is copied from a split. */
+    Gateway newTrialGateway(final Partition child) {
+        return new Gateway(product, layout(child.index(), 1, trialPort(), true), child.count(), false);
+    }
+
+    private int trialPort() {
+        return portOf(PartitionModel.COUNT + model.index());
+    }
+
+    private Gateway.Layout layout(final int index, final int size, final int port, final boolean isNew) {
         final String name = "partition" + model.index() + "-gateway" + ++gateways;
-        return new Gateway(product, new Gateway.Layout(name, model.index(), size, port, isNew, settings));
+        return new Gateway.Layout(name, index, size, port, isNew, settings);
     }
 
     /** Starts a gateway in place of the current one. The load must be paused, and reconnects only to new addresses. */

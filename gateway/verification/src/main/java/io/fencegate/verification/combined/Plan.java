@@ -31,6 +31,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             Step.FILL_DISK,
             Step.BACKUP_ACROSS_RETENTION,
             Step.RESTORE,
+            Step.SPLIT,
             Step.RESTART_PROXY);
 
     /** A step, and the partition that it happens to. */

@@ -19,6 +19,7 @@ enum Step {
     BACKUP_INTERRUPTED(3, (servers, backups) -> backups.backUpInterrupted()),
     BACKUP_STOPPED(1, (servers, backups) -> backups.backUpStopped()),
     RESTORE(1, (servers, backups) -> backups.restore()),
+    SPLIT(1, (servers, backups) -> backups.split()),
     IMPORT(1, (servers, backups) -> servers.importJournal());
 
     private final int weight;

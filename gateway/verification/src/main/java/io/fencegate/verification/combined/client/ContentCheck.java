@@ -10,6 +10,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
@@ -60,7 +61,7 @@ public final class ContentCheck {
     }
 
     /**
-     * Reads, replays and lists every resource at a gateway that nobody writes to.
+     * Reads, replays and lists every resource of its partition at a gateway that nobody writes to.
      *
      * @param to the position at which its journal ends, or {@link LogModel#LIVE}
      */
@@ -87,7 +88,8 @@ public final class ContentCheck {
         final List<StoredRecord> replayed = replay(client, resource.name());
         resource.checkHistory(source, replayed, positionFirst(gateway), to);
 
-        final Optional<OffsetView> view = OffsetView.readAll(source, client, resource.name(), false);
+        final Optional<OffsetView> view =
+                OffsetView.readAll(source, client, gateway.partition(), resource.name(), false);
         if (view.isPresent()) {
             final long positionDeleted = replayed.stream()
                     .filter(record -> record.content() == StoredRecord.DELETION)
@@ -109,7 +111,7 @@ public final class ContentCheck {
             final Gateway gateway,
             final LogModel log,
             final long to) {
-        final Optional<OffsetView> view = OffsetView.readAll(source, client, log.name(), true);
+        final Optional<OffsetView> view = OffsetView.readAll(source, client, gateway.partition(), log.name(), true);
         if (view.isPresent()) {
             log.checkRead(source, view.get().records(), view.get().offsetNext(), to);
             final long positionFirst = positionFirst(gateway);
@@ -133,8 +135,12 @@ public final class ContentCheck {
         }
     }
 
-    /** Repeats a check until it returns true. It gets the gateway's description. */
+    /** Repeats a check of one of the gateway's names until it returns true. It gets the gateway's description. */
     private void await(final Gateway gateway, final String name, final Predicate<String> check) {
+        if (Partition.indexOf(name, gateway.partition().count())
+                != gateway.partition().index()) {
+            return;
+        }
         product.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses(), name, check));
     }
 

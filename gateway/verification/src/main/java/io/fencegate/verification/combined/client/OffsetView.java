@@ -10,7 +10,6 @@ import io.fencegate.client.log.Offsets;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.model.OffsetRecord;
-import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.system.Product;
 import java.util.ArrayList;
@@ -31,14 +30,18 @@ record OffsetView(List<OffsetRecord> records, long offsetNext, boolean isRefused
      * @return empty if the resource has changed meanwhile, as it can by automatic retention
      */
     static Optional<OffsetView> readAll(
-            final String source, final FencegateClient client, final String name, final boolean isKept) {
-        final List<ResourceInfo> listed = list(client, name);
+            final String source,
+            final FencegateClient client,
+            final Partition partition,
+            final String name,
+            final boolean isKept) {
+        final List<ResourceInfo> listed = list(client, partition, name);
         final OffsetView all = read(client, name, Offsets.FIRST);
         final long first = all.offsetFirst();
         final List<Long> starts = List.of(0L, Math.max(0, first - 1), (first + all.offsetNext) / 2, all.offsetNext);
         final List<OffsetView> parts =
                 starts.stream().map(start -> read(client, name, start)).toList();
-        if (!listed.equals(list(client, name))) {
+        if (!listed.equals(list(client, partition, name))) {
             return Optional.empty();
         }
 
@@ -60,13 +63,11 @@ record OffsetView(List<OffsetRecord> records, long offsetNext, boolean isRefused
     }
 
     /** The client knows one partition, which may be a restored backup, so its own {@code list} would be refused. */
-    private static List<ResourceInfo> list(final FencegateClient client, final String name) {
+    private static List<ResourceInfo> list(final FencegateClient client, final Partition partition, final String name) {
         final PendingList list = new PendingList(name, "", Integer.MAX_VALUE);
         final CallTimer timer = new CallTimer(client::poll);
         timer.begin(ClientConfig.CALL_TIMEOUT_DEFAULT_NS);
-        list.attachOnly(
-                client.fetchLinks(),
-                new Partition(Partition.indexOf(name, PartitionModel.COUNT), PartitionModel.COUNT));
+        list.attachOnly(client.fetchLinks(), partition);
         try {
             while (!list.isEnded()) {
                 if (timer.isOver()) {

@@ -1,12 +1,15 @@
 package io.fencegate.verification.combined.system;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.network.host.Disk;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,10 +29,13 @@ public final class Gateway implements AutoCloseable {
     private static final String RESERVE = "1g";
 
     private static final int PORTS_PER_MEMBER = 10;
+    private static final int METRICS_PORT_OFFSET = 8;
 
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> options;
     private final Product product;
+    private final Partition partition;
+    private final boolean usesInit;
     private final int size;
     private final int port;
 
@@ -59,7 +65,20 @@ public final class Gateway implements AutoCloseable {
 
     /** Mounts empty disks, but starts nothing. */
     public Gateway(final Product product, final Layout layout) {
+        this(product, layout, PartitionModel.COUNT, false);
+    }
+
+    /**
+     * Like {@link #Gateway(Product, Layout)}.
+     *
+     * @param partitions their number
+     * @param usesInit whether {@code fencegate init} precedes every start, in place of a first {@code --floor 0}, and
+     *     {@code metrics.listen} is probed after it
+     */
+    public Gateway(final Product product, final Layout layout, final int partitions, final boolean usesInit) {
         this.product = product;
+        this.usesInit = usesInit;
+        partition = new Partition(layout.partition(), partitions);
         size = layout.size();
         port = layout.port();
         options = optionsOf(layout);
@@ -70,7 +89,10 @@ public final class Gateway implements AutoCloseable {
             if (isReplicated()) {
                 args.addAll(List.of("--node", i));
             }
-            final List<String> floor = layout.isNew() && i == 0 ? List.of("--floor", "0") : List.of();
+            if (usesInit) {
+                args.addAll(List.of("--set", Settings.METRICS_LISTEN.name() + "=" + endpoint(i, METRICS_PORT_OFFSET)));
+            }
+            final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
             final Path journal = disk.root().resolve(isReplicated() ? "gateway/node" + i + "/journal" : "journal");
             nodes.add(new Node(product.server(name, args, options, floor), disk, journal));
         }
@@ -81,7 +103,7 @@ public final class Gateway implements AutoCloseable {
 
     private List<String> optionsOf(final Layout layout) {
         final Map<String, String> settings = new TreeMap<>(layout.settings());
-        settings.put(Settings.GATEWAY_PARTITION.name(), layout.partition() + "/" + PartitionModel.COUNT);
+        settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
@@ -93,6 +115,11 @@ public final class Gateway implements AutoCloseable {
         return settings.entrySet().stream()
                 .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
                 .toList();
+    }
+
+    /** Returns its share of the names. */
+    public Partition partition() {
+        return partition;
     }
 
     /** Returns whether it has members. */
@@ -127,10 +154,29 @@ public final class Gateway implements AutoCloseable {
 
     /** Starts every process that is down, and waits until all are ready. */
     public void start() {
+        final List<Node> down =
+                nodes.stream().filter(node -> usesInit && node.process.isDown()).toList();
+        // The member that has an imported journal must register it before member 0 asks for a new one.
+        down.stream()
+                .sorted(Comparator.comparing(node -> Files.notExists(node.journal)))
+                .forEach(this::init);
         if (driver != null) {
             product.supervisor().start(List.of(driver));
         }
         product.supervisor().start(nodes.stream().map(Node::process).toList());
+        for (final Node node : down) {
+            final String metrics = endpoint(nodes.indexOf(node), METRICS_PORT_OFFSET);
+            product.await(node.process + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
+        }
+    }
+
+    private void init(final Node node) {
+        product.run(
+                "init",
+                List.of("--dir", node.disk.root()),
+                isReplicated() ? List.of("--node", nodes.indexOf(node)) : List.of(),
+                List.of("--set", Settings.CLIENT_SEQUENCER_ENDPOINTS.name() + "=0=" + Product.SEQUENCER),
+                options);
     }
 
     /** Stops some nodes, with SIGTERM or SIGKILL. */
