@@ -117,6 +117,32 @@ class JournalSplitTest {
     }
 
     @Test
+    void aJournalWithoutOffsetsKeepsTheLastRecordsThatPinSegments() throws IOException {
+        DirectoryText.restore(Files.readAllLines(PinnedSegmentsTest.GOLDEN), Files.createDirectory(parent()));
+        try (Journal journal = Journal.resume(JournalRig.config(parent()), rig)) {
+            rig.raise(journal, 2, "name-0", 20);
+            rig.raise(journal, 3, "name-1", 20);
+            rig.write(journal, 2, 20, 1, "pinned");
+            for (int sequence = 1; sequence < 60; sequence++) {
+                rig.writeBytes(journal, 3, 20, sequence, new byte[60_000]);
+            }
+            retain(journal, parent());
+        }
+        assertEquals(0, KeptRig.list(parent()).positionCopied());
+        JournalRole.IMPORTED.store(parent());
+        split(Floor.UNTOLD, seal -> false);
+        JournalRole.SINGLE.store(parent());
+
+        final Content whole = new Content(parent());
+        assertEquals(1, KeptRig.list(child(0)).items().size());
+        for (int child = 0; child < CHILDREN; child++) {
+            final Content part = new Content(child(child));
+            part.byName.values().forEach(lines -> lines.removeIf(line -> line.startsWith("kept")));
+            assertEquals(whole.of(child), part.byName);
+        }
+    }
+
+    @Test
     void whatOnlyTheFenceLogHoldsIsKept() throws IOException {
         try (Journal journal = JournalRig.open(parent())) {
             rig.raise(journal, 0, "name-0", 1);
