@@ -44,7 +44,7 @@ class RegistryModelTest {
         final TlcResult result = check("nothing", NEW + " MembersAgree ReplacedStaysReplaced CrashesAreRepeatable");
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
-        assertEquals(TestForm.IS_FULL ? 48_672 : 1, result.distinctStates(), result.output());
+        assertEquals(TestForm.IS_FULL ? 48_672 : 5_574, result.distinctStates(), result.output());
     }
 
     @ParameterizedTest
