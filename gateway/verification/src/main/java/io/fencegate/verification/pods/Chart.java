@@ -28,8 +28,8 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
     static final String GATEWAY = NAME + "-gateway-0";
     static final String PROXY = NAME + "-proxy";
 
-    /** The value of {@code sequencer.log.budget}. A smaller one would be lost in the log's segments. */
-    static final long LOG_BUDGET = 8 << 20;
+    /** The value of {@code sequencer.log.budget}. It is two of the shortest log segments. */
+    static final long LOG_BUDGET = 2 << 20;
 
     /** With the default lengths, a light load would never lead to a snapshot or a purge. */
     private static final String VALUES = """
@@ -37,7 +37,7 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
               clients: [{ipBlock: {cidr: %1$s/32}}]
             sequencer:
               jvmArgs: "%2$s"
-              settings: {sequencer.snapshot.length: 1m, sequencer.log.budget: "%3$s"}
+              settings: {sequencer.snapshot.length: 512k, sequencer.log.budget: "%3$s"}
             gateway:
               jvmArgs: "%2$s"
               settings:

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 final class ChartRun {
     private static final int BUDGETS = 10;
 
-    /** The log is purged in whole segments, and the second one allows for the delay until a purge. */
-    private static final long DISK_GROWTH_MAX = Chart.LOG_BUDGET + 2L * StorageConfig.SEGMENT_LENGTH_DEFAULT;
+    /** The log may exceed its budget by two segments. The rest is for snapshots, and for the delay until a purge. */
+    private static final long DISK_GROWTH_MAX = Chart.LOG_BUDGET + 2L * StorageConfig.SEGMENT_LENGTH_MIN + (4 << 20);
 
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long SCRAPE_INTERVAL_MS = 250;
