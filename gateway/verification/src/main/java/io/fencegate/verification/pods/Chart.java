@@ -50,7 +50,7 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
             """;
 
     /** Servers that live for seconds start faster without the optimising compiler, and with few counters. */
-    private static final String JVM_ARGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
+    static final String JVM_ARGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
 
     /** Returns why the chart cannot be rendered or the image built here, or null if they can. */
     static String obstacle() {

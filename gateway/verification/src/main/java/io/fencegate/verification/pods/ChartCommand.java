@@ -1,12 +1,8 @@
 package io.fencegate.verification.pods;
 
-import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Drivers;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
@@ -121,9 +117,8 @@ public final class ChartCommand extends IsolatedCommand {
         final OciImage image =
                 archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
         final Chart chart = Chart.render(checkout, image, Deployment.ROOT);
-        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
-            final ChartRun.Lab lab = new ChartRun.Lab(
-                    terminal(), image, chart, earlier, network, driver.aeronDirectoryName(), new Random(seed));
+        final ChartRun.Lab lab = new ChartRun.Lab(terminal(), image, chart, earlier, network, new Random(seed));
+        try {
             for (final List<Step> deployment : deploymentsOf(steps)) {
                 if (!passes(lab, deployment, seed)) {
                     return ExitCode.VIOLATION;

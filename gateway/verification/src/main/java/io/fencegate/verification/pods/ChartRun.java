@@ -3,14 +3,17 @@ package io.fencegate.verification.pods;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.network.host.Network;
 import io.fencegate.verification.pods.kubernetes.Cluster;
@@ -59,7 +62,6 @@ final class ChartRun {
      * @param chart the Secrets and manifests
      * @param release the one that the upgrade starts from
      * @param network that of the pods
-     * @param aeronDirectory that of the clients' media driver
      * @param random decides what the clients do
      */
     record Lab(
@@ -68,7 +70,6 @@ final class ChartRun {
             Chart chart,
             EarlierRelease release,
             Network network,
-            String aeronDirectory,
             Random random) {}
 
     /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
@@ -110,6 +111,7 @@ final class ChartRun {
             if (load != null) {
                 load.close();
             }
+            supervisor.killAll();
         }
     }
 
@@ -145,10 +147,28 @@ final class ChartRun {
         cluster.apply(manifests);
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
+        final SupervisedServer driver = supervisor.add(clientsDriver());
+        supervisor.start(List.of(driver));
         awaitRollout();
         exec(sequencer.pod(0), "sh", "-c", grantRights);
-        load = new Load(cluster, supervisor, lab.chart(), lab.aeronDirectory());
+        final ServerProcess ready = new ServerProcess(driver.server().process(), driver.server().awaitReady());
+        load = new Load(cluster, supervisor, lab.chart(), ready.endpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
+    }
+
+    /** It has a session of its own. In that of the clients, it would starve on a busy machine. */
+    private SupervisedServer clientsDriver() {
+        final Path opt = lab.image().rootfs().resolve("opt");
+        final List<String> command = List.of(
+                "setsid",
+                "env",
+                "JAVA_HOME=" + opt.resolve("java"),
+                "FENCEGATE_CACHE=",
+                "FENCEGATE_JVM_ARGS=" + Chart.JVM_ARGS,
+                opt.resolve("fencegate/bin/fencegate").toString(),
+                "driver",
+                "--dir=" + root.resolve("driver"));
+        return new SupervisedServer("driver", root.resolve("log"), command, List.of());
     }
 
     private void exec(final Pod pod, final String... program) {
