@@ -22,8 +22,9 @@ public final class Workload {
         pods = new Pod[manifest.number("spec.replicas", 1)];
         if (isStateful
                 && (!manifest.text("spec.podManagementPolicy").equals("Parallel")
-                        || manifest.has("spec.updateStrategy"))) {
-            throw Manifest.unsupported("a StatefulSet with ordered starts or its own update strategy");
+                        || !manifest.text("spec.updateStrategy.type").equals("RollingUpdate")
+ || manifest.number("spec.updateStrategy.rollingUpdate.partition", 0) != 0)) {
+            throw Manifest.unsupported("a StatefulSet with ordered starts or without full rolling updates");
         }
     }
 
