@@ -65,12 +65,7 @@ final class ChartRun {
      * @param random decides what the clients do
      */
     record Lab(
-            Terminal terminal,
-            OciImage image,
-            Chart chart,
-            EarlierRelease release,
-            Network network,
-            Random random) {}
+            Terminal terminal, OciImage image, Chart chart, EarlierRelease release, Network network, Random random) {}
 
     /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
     ChartRun(final Lab lab, final Path root, final ResultLine summary) {
@@ -151,7 +146,8 @@ final class ChartRun {
         supervisor.start(List.of(driver));
         awaitRollout();
         exec(sequencer.pod(0), "sh", "-c", grantRights);
-        final ServerProcess ready = new ServerProcess(driver.server().process(), driver.server().awaitReady());
+        final ServerProcess ready =
+                new ServerProcess(driver.server().process(), driver.server().awaitReady());
         load = new Load(cluster, supervisor, lab.chart(), ready.endpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
     }

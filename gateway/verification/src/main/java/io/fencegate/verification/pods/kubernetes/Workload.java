@@ -23,7 +23,7 @@ public final class Workload {
         if (isStateful
                 && (!manifest.text("spec.podManagementPolicy").equals("Parallel")
                         || !manifest.text("spec.updateStrategy.type").equals("RollingUpdate")
- || manifest.number("spec.updateStrategy.rollingUpdate.partition", 0) != 0)) {
+                        || manifest.number("spec.updateStrategy.rollingUpdate.partition", 0) != 0)) {
             throw Manifest.unsupported("a StatefulSet with ordered starts or without full rolling updates");
         }
     }
