@@ -117,6 +117,9 @@ public final class JournalImport {
     }
 
     private JournalReport resume() throws IOException {
+        if (JournalSplit.countSplitInto(source) > 0) {
+            throw new JournalForeignException(source.toString(), JournalRole.reasonOfRetired(source));
+        }
         final Path copy = Files.exists(staging) ? staging : target;
         if (!isStaged(copy) || !hasIdOfSource(copy)) {
             throw new JournalForeignException(
