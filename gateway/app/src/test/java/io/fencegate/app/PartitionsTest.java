@@ -75,7 +75,7 @@ class PartitionsTest {
                     "--",
                     "/bin/true");
             assertEquals(1, lock.exitCode(), lock.err());
-            assertTrue(lock.err().contains("WRONG_PARTITION") && lock.err().contains("partitions=2"), lock.err());
+            assertTrue(lock.err().contains("WRONG_PARTITION") && lock.err().contains("all partitions"), lock.err());
             final InProcess delete = InProcess.run(
                     "delete", OF_FIRST, "--dir", directory.resolve("system").toString());
             assertTrue(delete.err().contains("fencegate revoke"), delete.err());
@@ -196,6 +196,6 @@ class PartitionsTest {
     private static void assertWrongPartition(final Executable call) {
         final RefusedException refused = assertThrows(RefusedException.class, call);
         assertEquals(Verdict.WRONG_PARTITION, refused.verdict());
-        assertTrue(refused.getMessage().contains("partitions=2"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("all partitions"), refused.getMessage());
     }
 }

@@ -4,7 +4,6 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewayReply;
 import io.fencegate.client.gateway.GatewaySession;
-import io.fencegate.client.gateway.WrongPartition;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.core.grant.PayloadCrc;
@@ -109,8 +108,7 @@ public final class PendingRead {
         }
         link.requestSession(false);
         if (reply.verdict() != Verdict.FOUND) {
-            throw new RefusedException(
-                    reply.verdict(), resource, 0, WrongPartition.details(reply.verdict(), reply.offset()));
+            throw new RefusedException(reply.verdict(), resource, 0, "");
         }
         final byte[] payload = reply.payload();
         if (new PayloadCrc().compute(new UnsafeBuffer(payload), 0, payload.length) != reply.payloadCrc()) {

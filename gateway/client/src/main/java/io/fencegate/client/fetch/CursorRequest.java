@@ -7,7 +7,6 @@ import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
-import io.fencegate.client.gateway.WrongPartition;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
@@ -88,9 +87,7 @@ public final class CursorRequest extends LinkRequest {
                 new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
             case CORRUPT_PAYLOAD ->
                 new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, (offset + check).strip());
-            default ->
-                new RefusedException(
-                        cursor.failure(), resource, 0, WrongPartition.details(cursor.failure(), cursor.offsetNext()));
+            default -> new RefusedException(cursor.failure(), resource, 0, "");
         };
     }
 

@@ -1,6 +1,5 @@
 package io.fencegate.client.fetch;
 
-import io.fencegate.client.gateway.WrongPartition;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
@@ -19,7 +18,6 @@ final class PageRequest extends LinkRequest {
     private boolean isInFlight;
     private boolean isComplete;
     private Verdict failure;
-    private String details = "";
 
     PageRequest(final Partition partition, final String prefix, final String after, final int limit) {
         this.partition = partition;
@@ -35,8 +33,6 @@ final class PageRequest extends LinkRequest {
             return false;
         }
         if (verdict != Verdict.FOUND) {
-            details = WrongPartition.details(
-                    verdict, page.isEmpty() ? 0 : page.get(0).nextOffset());
             fail(verdict);
             return true;
         }
@@ -59,11 +55,6 @@ final class PageRequest extends LinkRequest {
 
     List<ResourceInfo> entries() {
         return entries;
-    }
-
-    /** Returns what the gateway has sent with its refusal, or nothing. */
-    String details() {
-        return details;
     }
 
     Verdict failure() {

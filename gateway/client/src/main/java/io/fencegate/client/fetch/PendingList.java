@@ -88,10 +88,7 @@ public final class PendingList {
         for (final PageRequest request : partitions) {
             if (request.failure() != null) {
                 throw new RefusedException(
-                        request.failure(),
-                        prefix,
-                        0,
-                        (request.details() + " during=list partition=" + request.partition()).strip());
+                        request.failure(), prefix, 0, "during=list partition=" + request.partition());
             }
         }
         return partitions.stream()

@@ -12,7 +12,7 @@ import io.fencegate.core.grant.Verdict;
  * @param record the last record's identity and position, or null if none was found
  * @param payloadCrc the payload's CRC32C, as stored by the gateway
  * @param payload the record's bytes, or null if none was found
- * @param offset the record's offset, or -1 if it is unknown; for {@code WRONG_PARTITION}, the number of partitions
+ * @param offset the record's offset, or -1 if it is unknown
  */
 public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, byte[] payload, long offset) {
     /** Creates a reply without an offset. */
@@ -30,8 +30,8 @@ public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, 
      */
     public record RecordPlace(long token, long sequence, long generation, long position) {}
 
-    static GatewayReply refused(final Verdict verdict, final int partitions) {
-        return new GatewayReply(verdict, null, 0, null, partitions > 0 ? partitions : WireLimits.NO_OFFSET);
+    static GatewayReply refused(final Verdict verdict) {
+        return new GatewayReply(verdict, null, 0, null);
     }
 
     static GatewayReply found(final RecordPlace record, final long offset, final int payloadCrc, final byte[] payload) {

@@ -549,8 +549,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             if (state == GatewaySessionState.ACTIVE) {
                 onResponse();
                 if (id == readId) {
-                    reply = GatewayReply.refused(verdict, templateId >>> Short.SIZE);
-                } else if (id == 0 || id > readId || !WireTemplates.isRead((short) templateId)) {
+                    reply = GatewayReply.refused(verdict);
+                } else if (id == 0 || id > readId || !WireTemplates.isRead(templateId)) {
                     lose("unexpected=RequestRefused templateId=" + templateId + " verdict=" + verdict);
                 }
             } else if (isMember && verdict == Verdict.RECOVERING) {

@@ -185,8 +185,7 @@ public final class WriterErrors {
                 new StaleTokenException(grant.resource(), grant.token(), fenceToken, fenceClientId, proof);
             case NOT_OWNER -> new NotOwnerException(grant.resource(), grant.token(), fenceToken, fenceClientId, proof);
             case WRONG_ISSUER -> new WrongIssuerException(grant.resource(), grant.token(), fenceToken);
-            default ->
-                new RefusedException(verdict, grant.resource(), grant.token(), WrongPartition.details(verdict, proof));
+            default -> new RefusedException(verdict, grant.resource(), grant.token(), "");
         };
     }
 }

@@ -9,7 +9,6 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.gateway.LeaderFinder;
-import io.fencegate.client.gateway.WrongPartition;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.session.Backoff;
@@ -453,10 +452,6 @@ public final class RecordReplay implements AutoCloseable {
         }
 
         private RefusedException refusal(final Verdict verdict, final long positionFirst) {
-            if (verdict == Verdict.WRONG_PARTITION) {
-                return new RefusedException(
-                        verdict, range.resource(), 0, WrongPartition.details(verdict, positionFirst));
-            }
             return new RefusedException(
                     verdict, range.resource(), 0, positionFirst == 0 ? "" : "positionFirst=" + positionFirst);
         }

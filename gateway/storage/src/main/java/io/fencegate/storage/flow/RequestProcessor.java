@@ -120,9 +120,6 @@ final class RequestProcessor implements RequestHandler {
             response.openRefused(verdict, correlationId, open.token());
             counters.count(verdict);
             opens.refuse(session, response, open);
-            if (verdict == Verdict.WRONG_PARTITION) {
-                response.fencedBy(0, 0, partition.count());
-            }
         }
         session.pendingWrite().clear();
         responses.add();
@@ -310,9 +307,7 @@ final class RequestProcessor implements RequestHandler {
             final Verdict verdict,
             final long correlationId,
             final int templateId) {
-        // A template ID has 16 bits, and the number of partitions goes above them.
-        final int count = verdict == Verdict.WRONG_PARTITION ? partition.count() : 0;
-        response.requestRefused(verdict, correlationId, count << Short.SIZE | templateId);
+        response.requestRefused(verdict, correlationId, templateId);
         session.answers().add();
         counters.count(verdict);
     }

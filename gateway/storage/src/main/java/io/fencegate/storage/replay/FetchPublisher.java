@@ -98,8 +98,7 @@ final class FetchPublisher implements LogBounds {
         start(correlationId, verdict)
                 .incarnation(0)
                 .offsetFirst(0)
-                .offsetNext(
-                        verdict == Verdict.WRONG_PARTITION ? source.partition().count() : 0)
+                .offsetNext(0)
                 .recordOffset(0);
         return finish();
     }

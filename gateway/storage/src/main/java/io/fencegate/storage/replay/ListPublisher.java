@@ -5,7 +5,6 @@ import io.fencegate.codecs.packed.ResourceEntries;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ResourcesEncoder;
 import io.fencegate.core.access.NamePrefix;
-import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.index.JournalIndex;
 import io.fencegate.journal.index.NameOrder;
@@ -114,20 +113,6 @@ final class ListPublisher {
 
     int refusal(final long correlationId, final Verdict verdict) {
         return finish(correlationId, verdict, false, ENTRIES);
-    }
-
-    /** Encodes {@code WRONG_PARTITION}, whose one entry has the gateway's partition as its name. */
-    int wrongPartition(final long correlationId, final Partition own) {
-        final DirectBuffer name = new UnsafeBuffer(own.toString().getBytes(StandardCharsets.US_ASCII));
-        final int end = entry.wrap(message, ENTRIES)
-                .offsetFirst(0)
-                .offsetNext(own.count())
-                .bytes(0)
-                .fenceToken(0)
-                .timestampNs(0)
-                .isKept(false)
-                .name(name, 0, name.capacity());
-        return finish(correlationId, Verdict.WRONG_PARTITION, false, end);
     }
 
     private int finish(final long correlationId, final Verdict verdict, final boolean hasMore, final int end) {

@@ -12,7 +12,6 @@ final class ListRequest extends PendingRead {
     private final UnsafeBuffer prefix = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer after = new UnsafeBuffer(0, 0);
     private final ListPublisher publisher;
-    private final ReplaySource source;
     private final NamePrefix allowed;
     private int countMax;
     private int partitionIndex;
@@ -21,7 +20,6 @@ final class ListRequest extends PendingRead {
     private ListRequest(final ReadContext context, final NamePrefix allowed) {
         super(context.newReadPoint());
         publisher = context.listPublisher;
-        source = context.source;
         this.allowed = allowed;
     }
 
@@ -63,9 +61,7 @@ final class ListRequest extends PendingRead {
 
     @Override
     int encodeRefusal() {
-        return refusal == Verdict.WRONG_PARTITION
-                ? publisher.wrongPartition(correlationId, source.partition())
-                : publisher.refusal(correlationId, refusal);
+        return publisher.refusal(correlationId, refusal);
     }
 
     @Override

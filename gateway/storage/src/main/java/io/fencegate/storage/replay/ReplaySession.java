@@ -95,9 +95,6 @@ final class ReplaySession implements ReaderProtocol {
         if (verdict == null && reason != null) {
             verdict = reason;
             positionFirst = reason == Verdict.TRIMMED ? source.index().positionStart() + 1 : 0;
-            if (reason == Verdict.WRONG_PARTITION) {
-                positionFirst = source.partition().count();
-            }
             if (reason != Verdict.FOUND) {
                 context.counters.countReplayRefused(reason);
             }

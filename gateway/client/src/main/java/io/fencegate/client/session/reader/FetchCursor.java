@@ -210,11 +210,6 @@ public final class FetchCursor {
                 return false;
             }
             case FOUND, TRIMMED, OFFSET_MISMATCH, HISTORY_CHANGED -> onHistory(response);
-            case WRONG_PARTITION -> {
-                // This refusal has the number of partitions there.
-                offsetNext = response.offsetNext();
-                fail(Verdict.WRONG_PARTITION);
-            }
             default -> fail(response.verdict());
         }
         return true;
