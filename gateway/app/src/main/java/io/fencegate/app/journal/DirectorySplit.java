@@ -2,6 +2,7 @@ package io.fencegate.app.journal;
 
 import static io.fencegate.app.journal.SplitParent.refusal;
 
+import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.PartitionDirectories;
@@ -128,6 +129,12 @@ final class DirectorySplit {
 
     private void replaceParents(final int countBefore, final boolean isPlanned) throws IOException {
         requireRoom(countBefore);
+        requireRunnable();
+        if (parents.size() > 1 && !options.ends().isEmpty()) {
+            throw refusal("--ends is for one partition, but the directory holds " + parents.size()
+                    + "; split each by itself, starting with --dir "
+                    + parents.get(0).directory());
+        }
         final List<SplitParent> live = new ArrayList<>();
         final List<JournalSplit> sources = new ArrayList<>();
         for (final SplitParent parent : parents) {
@@ -178,6 +185,16 @@ final class DirectorySplit {
         needed.stream().filter(Files::exists).findFirst().ifPresent(taken -> {
             throw refusal("the split needs this name for a new directory: path=" + taken + "; move it away");
         });
+    }
+
+    /** A directory with a sequencer and every partition may belong to {@code up}, and a split cannot be undone. */
+    private void requireRunnable() {
+        if (count > Settings.PARTITIONS_MAX
+                && parents.size() == parents.get(0).partition().count()
+                && Files.exists(DataDirectory.sequencer(directory))) {
+            throw refusal("fencegate up runs at most " + Settings.PARTITIONS_MAX + " partitions: dir=" + directory
+                    + " asked=" + count + "; for more, first move the gateways to directories without a sequencer");
+        }
     }
 
     private void stage(final SplitParent parent, final JournalSplit source) throws IOException {

@@ -155,7 +155,9 @@ public final class SplitCommand implements Callable<Integer> {
         }
         terminal.printNotice((isNew ? "split; the old journals are retired" : "already split; nothing was changed")
                 + ". Start "
-                + (children.size() == count ? "fencegate up with --partitions " + count + ", or " : "")
+                + (children.size() == count && count <= Settings.PARTITIONS_MAX && ends.isEmpty()
+                        ? "fencegate up with --partitions " + count + ", or "
+                        : "")
                 + "a gateway for each directory with its gateway.partition, and give clients all " + count
                 + " gateways in order");
     }

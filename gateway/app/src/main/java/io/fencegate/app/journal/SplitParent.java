@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -31,7 +32,7 @@ final class SplitParent implements AutoCloseable {
             "; start all members, let them catch up while no client writes, stop them," + " and run this command again";
 
     /** By member; a single gateway's journal is that of member 0. */
-    private final SortedMap<Integer, JournalSplit> journals = new TreeMap<>();
+    private final NavigableMap<Integer, JournalSplit> journals = new TreeMap<>();
 
     private final Path directory;
     private boolean isReplicated;
@@ -207,9 +208,12 @@ final class SplitParent implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    /** Retires every journal, and reports each. */
+    /**
+     * Retires every journal, and reports each. Member 0's is last, because retiring removes the gateway's identity,
+     * which a repeated split takes from there.
+     */
     void retire(final int count, final Consumer<String> progress) throws IOException {
-        for (final JournalSplit journal : journals.values()) {
+        for (final JournalSplit journal : journals.descendingMap().values()) {
             journal.retire(count);
             progress.accept("retired " + journal.journal());
         }

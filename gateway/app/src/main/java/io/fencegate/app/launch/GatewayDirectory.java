@@ -75,6 +75,11 @@ public final class GatewayDirectory {
         return Files.exists(members(directory)) ? Floor.NONE : given;
     }
 
+    /** Returns whether the directory has the journal of a member that {@code up} does not run. */
+    static boolean holdsSeparateMember(final Path directory) {
+        return countOf(directory) == 0 && !memberJournals(directory).isEmpty();
+    }
+
     /** Records the number of members that {@code up} runs here. */
     static void mark(final Path directory, final int count) {
         DataDirectory.mark(directory, markOf(count));

@@ -3,7 +3,7 @@ package io.fencegate.app.launch;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -30,7 +30,7 @@ public final class PartitionDirectories {
 
     /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */
     public static int countOf(final Path directory) {
-        return IntStream.rangeClosed(2, Settings.PARTITIONS_MAX)
+        return IntStream.rangeClosed(2, Partition.COUNT_MAX)
                 .filter(count -> Files.exists(directory.resolve(markOf(count))))
                 .findFirst()
                 .orElse(0);
@@ -88,6 +88,7 @@ public final class PartitionDirectories {
         final Path outer = directory.getParent();
         final int count = outer == null ? 0 : countOf(outer);
         if (IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory))
+                && !GatewayDirectory.holdsSeparateMember(directory)
                 && IntStream.range(0, count).allMatch(index -> Files.exists(of(outer, index)))) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordView;
@@ -106,6 +108,85 @@ class DirectorySplitTest {
         assertEquals(expected(new Partition(3, 4)), fencesOf(journalOf(directory, 3)));
         assertThrows(JournalForeignException.class, () -> fencesOf(directory.resolve("journal")));
         assertEquals(Verdict.WRONG_PARTITION, Verdict.ofCode(RecordView.PLACEHOLDER_VERDICT_CODE));
+    }
+
+    @Test
+    void theDirectoryOfUpGetsNoMorePartitionsThanUpCanRun() throws IOException {
+        final Path directory = twoPartitions("dir");
+        Files.createDirectory(directory.resolve("sequencer"));
+
+        assertThrows(CommandException.class, () -> split(directory, 18, 0, done -> {}));
+        assertSplit(directory, 2);
+
+        Files.delete(directory.resolve("sequencer"));
+        assertTrue(split(directory, 18, 0, done -> {}));
+        assertEquals(18, PartitionDirectories.countOf(directory));
+        assertFalse(split(directory, 18, 0, done -> {}));
+    }
+
+    @Test
+    void membersKeepTheirIdentityWhereverTheSplitIsKilled() throws IOException {
+        for (int step = 0; step < 3; step++) {
+            final Path directory = root.resolve("killed" + step);
+            final long identity = restoredMembers(directory, 3);
+            final int[] left = {step};
+            assertThrows(
+                    Killed.class,
+                    () -> split(directory, 2, 0, done -> {
+                        if (done.startsWith("retired") && left[0]-- == 0) {
+                            throw new Killed();
+                        }
+                    }));
+
+            split(directory, 2, 0, done -> {});
+            try (Journal child =
+                    Journal.resume(configOf(directory.resolve("partition1/gateway/node0/journal")), new Fences())) {
+                assertEquals(identity, child.identity());
+            }
+        }
+    }
+
+    @Test
+    void aMemberOnItsOwnHostCanBeSplitAgain() throws IOException {
+        final Path directory = root.resolve("host");
+        restoredMembers(directory, 1);
+        final String end = assertThrows(CommandException.class, () -> split(directory, 2, 0, done -> {}))
+                .getMessage()
+                .replaceFirst(".*ends=0(:[0-9a-f:]+);.*", "$1");
+        final DirectorySplit.Options options = new DirectorySplit.Options(
+                configOf(directory.resolve("journal")), Floor.UNTOLD, List.of("1" + end, "2" + end));
+        assertTrue(new DirectorySplit(directory, 2, options, done -> {}).run());
+
+        final Path child = PartitionDirectories.of(directory, 1);
+        PartitionDirectories.requireOutsideOfUp(child);
+        final CommandException both =
+                assertThrows(CommandException.class, () -> new DirectorySplit(directory, 4, options, done -> {}).run());
+        assertTrue(both.getMessage().contains("--dir " + PartitionDirectories.of(directory, 0)), both.getMessage());
+
+        Files.createFile(child.resolve("gateways-3.begun"));
+        assertThrows(CommandException.class, () -> PartitionDirectories.requireOutsideOfUp(child));
+    }
+
+    /** Creates the first members of a cluster of three, and returns the identity that a restore has given it. */
+    private static long restoredMembers(final Path directory, final int count) throws IOException {
+        final Path source = directory.resolve("source");
+        raise(source, Partition.WHOLE, 0);
+        final long identity;
+        try (Journal journal = Journal.open(configOf(source), new Floor(100), new Fences())) {
+            identity = journal.identity();
+        }
+        for (int id = 0; id < count; id++) {
+            final Path member = directory.resolve("gateway/node" + id);
+            Files.createDirectories(member.resolve("archive"));
+            Membership.empty(id, 3).write(member.resolve("cluster"));
+            try (Stream<Path> tree = Files.walk(source)) {
+                for (final Path file : tree.toList()) {
+                    Files.copy(file, member.resolve("journal").resolve(source.relativize(file)));
+                }
+            }
+            JournalRole.memberOf(1).store(member.resolve("journal"));
+        }
+        return identity;
     }
 
     private static void assertEachNameHasAtMostOneGateway(final Path directory) throws IOException {
