@@ -44,6 +44,19 @@ public record JournalIdentity(long journalId, long floor) {
     }
 
     /**
+     * Reads the token floor that a journal enforces. Unlike the operator's, it is part of every member's copy.
+     *
+     * @param journal its directory
+     * @return the floor in its checkpoint
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if that is damaged
+     */
+    public static long storedFloor(final Path journal) {
+        try (FenceLogFiles files = FenceLogFiles.open(new JournalDirectory(journal))) {
+            return files.checkpoint().floor();
+        }
+    }
+
+    /**
      * Chooses the ID of the journal that will be created in a directory, unless one was chosen before.
      *
      * @param journal a directory that is missing or holds no journal

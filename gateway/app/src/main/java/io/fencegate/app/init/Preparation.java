@@ -198,13 +198,16 @@ public final class Preparation {
     /** Damage is left to the gateway, which can rebuild a checkpoint or copy a peer's journal. */
     private Result adopt(final Path journal) {
         final JournalIdentity identity;
+        final long storedFloor;
         try {
             identity = JournalIdentity.of(journal);
+            storedFloor = JournalIdentity.storedFloor(journal);
         } catch (final JournalCorruptException | JournalForeignException damaged) {
             notices.accept("the journal is not registered, because its ID cannot be read: " + damaged.getMessage());
             return new Result(State.EXISTING, OptionalLong.empty(), false);
         }
-        return new Result(State.EXISTING, OptionalLong.of(identity.journalId()), registration.adopt(identity));
+        return new Result(
+                State.EXISTING, OptionalLong.of(identity.journalId()), registration.adopt(identity, storedFloor));
     }
 
     private Result empty() {

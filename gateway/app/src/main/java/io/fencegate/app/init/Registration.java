@@ -4,6 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Settings;
 import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.RegistryOutcome;
 import io.fencegate.core.registry.RegistryPage;
@@ -51,18 +52,27 @@ final class Registration {
     /**
      * Registers an existing journal, if the sequencer responds soon. Returns whether it did.
      *
+     * @param storedFloor the token floor that the journal enforces
      * @throws CommandException REFUSED if the partition has another journal
      */
-    boolean adopt(final JournalIdentity identity) {
+    boolean adopt(final JournalIdentity identity, final long storedFloor) {
         if (!hasSequencer()) {
             return false;
         }
         final JournalChange change = new JournalChange(RegistryAction.ADOPT, site.entryOf(identity));
         final RegistryPage response = tryChange(change);
-        if (response != null && response.outcome().isRefusal()) {
-            throw Refusal.of(change, response, site.journal());
+        if (response == null || !response.outcome().isRefusal()) {
+            return response != null;
         }
-        return response != null;
+        // A member's copy does not say which floor an operator gave. It is enough that it enforces the registered one.
+        final JournalEntry known = response.journals().get(0);
+        if (site.isMember()
+                && known.journalId() == identity.journalId()
+                && identity.floor() < known.floor()
+                && storedFloor >= known.floor()) {
+            return adopt(new JournalIdentity(identity.journalId(), known.floor()), storedFloor);
+        }
+        throw Refusal.of(change, response, site.journal());
     }
 
     /**
@@ -110,14 +120,20 @@ final class Registration {
         if (floor.isTold()) {
             return Decision.UNREGISTERED;
         }
-        if (!site.configuration().get(Settings.TOKENS_ISSUER).isExternal()) {
+        final boolean isExternal =
+                site.configuration().get(Settings.TOKENS_ISSUER).isExternal();
+        if (site.isMember()) {
+            if (!isExternal) {
+                notices.accept("there is no sequencer to ask whether this gateway is new; if it is, set"
+                        + " client.sequencer.endpoints");
+            }
+            return Decision.COPY;
+        }
+        if (!isExternal) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "there is no journal, and no sequencer to ask whether this gateway is new: dir=" + site.journal()
                             + "; set client.sequencer.endpoints. fencegate up needs no init");
-        }
-        if (site.isMember()) {
-            return Decision.COPY;
         }
         throw new CommandException(
                 ExitCode.USAGE,

@@ -155,6 +155,37 @@ class PreparationTest {
     }
 
     @Test
+    void aClusterThatWasRestoredElsewhereStaysReplaced() throws IOException {
+        final Site first = single("a");
+        final Site old = member("old", 0);
+        final Site restored = single("b");
+        init(first);
+        JournalBackup.run(first.journal(), root.resolve("backups"), step -> {});
+        JournalImport.run(first.journal(), old.journalConfig(old.journal()), Floor.UNTOLD);
+        assertTrue(init(old).isRegistered());
+        JournalRestore.prepare(root.resolve("backups"), restored.journalConfig(restored.journal()))
+                .run(new Floor(9), step -> {});
+        assertTrue(init(restored).isRegistered());
+        assertFails(ExitCode.REFUSED, "was replaced", () -> init(old));
+
+        // A journal that was copied from another member lacks this file.
+        final Site moved = member("new", 1, "gateway.members=x:1100,y:1100,z:1100");
+        JournalImport.run(restored.journal(), moved.journalConfig(moved.journal()), Floor.UNTOLD);
+        Files.delete(moved.journal().resolve("declared.floor"));
+        assertTrue(init(moved).isRegistered());
+        assertFails(ExitCode.REFUSED, "was replaced", () -> init(old));
+    }
+
+    @Test
+    void memberZeroCanBeReplacedOnAHostThatKnowsNoSequencer() {
+        final Site site = member("a", 0, "sequencer.members=");
+
+        assertEquals(State.EMPTY, init(site).state());
+        assertFalse(Files.exists(site.journal().getParent()));
+        assertTrue(notices.get(0).contains("client.sequencer.endpoints"), notices::toString);
+    }
+
+    @Test
     void aJournalThatWasNeverRegisteredIsAdoptedAndItsLossIsNotTakenForAFirstStart() {
         registry.onGap();
         final Site site = single("a");

@@ -106,9 +106,7 @@ public final class JournalRegistry {
             return change.action() == RegistryAction.CREATE && hasGaps ? RegistryOutcome.UNPROVEN : null;
         }
         final boolean exists = change.action() == RegistryAction.ADOPT;
-        // A member's copy of the journal lacks the floor.
-        final boolean isSame = journal.journalId() == known.journalId()
-                && (journal.floor() >= known.floor() || exists && journal.isReplicated());
+        final boolean isSame = journal.journalId() == known.journalId() && journal.floor() >= known.floor();
         if (!journal.partition().equals(known.partition())) {
             // Only a split gives a journal's ID a part of its partition.
             return exists && isSame && isPartOf(journal.partition(), known.partition())
