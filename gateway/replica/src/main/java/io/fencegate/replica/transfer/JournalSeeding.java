@@ -4,6 +4,7 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.JournalVerifier;
@@ -114,6 +115,8 @@ public final class JournalSeeding implements AutoCloseable {
             try {
                 final Journal journal = Journal.resume(config, handlers.get());
                 if (journal.position() >= positionMin) {
+                    // After an import, it would otherwise pass for a new journal if this one is lost.
+                    IoUtil.delete(files.prepared().toFile(), true);
                     return journal;
                 }
                 journal.close();
@@ -269,6 +272,11 @@ public final class JournalSeeding implements AutoCloseable {
     /** Uses a temporary directory, so that an interrupted first start leaves no sign of a history. */
     private void create() {
         if (Files.exists(files.prepared())) {
+            if (start.floor().token() > 0) {
+                // An interrupted start may have stored this member's role.
+                JournalRole.SINGLE.store(files.prepared());
+                JournalIdentity.declare(smallJournalIn(files.prepared()), start.floor());
+            }
             files.install(files.prepared(), ownRole());
             return;
         }
