@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Has Compose resolve the Compose file, and runs its services in one network namespace, each on an address of its own. */
-@Timeout(900)
+@Timeout(1800)
 final class ComposeIT {
     private static final String REDIS =
             "{ printf 'AUTH %s %s\\r\\n' $(tr : ' ' </etc/fencegate/logins/app.login); printf '%s\\r\\n' \"$@\" QUIT; } |"
@@ -39,6 +39,13 @@ final class ComposeIT {
     private static final String KEEP_FIRST = "mv old/partition0/gateway .";
     private static final String PACK_SECOND = "tar -cS -C old/partition1 gateway";
     private static final String CHANNEL = "FENCEGATE_CLIENT_GATEWAY_CHANNEL";
+
+    /** Up to ten JVMs share this host. */
+    private static final Map<String, String> SMALL_HOST = Map.of(
+            "FENCEGATE_JVM_ARGS", "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m",
+            "FENCEGATE_JOURNAL_SEGMENT_LENGTH", "4m",
+            "FENCEGATE_CLUSTER_LEADER_TIMEOUT", "5s");
+
     private static final List<String> GATEWAYS = List.of("gateway-0", "gateway-1", "gateway-2");
 
     private final Map<String, Container> containers = new LinkedHashMap<>();
@@ -201,6 +208,7 @@ final class ComposeIT {
     private Container create(final Image image, final String name) throws IOException {
         final Node service = services.get(name);
         final Container container = image.container()
+                .environment(SMALL_HOST)
                 .hostname(service.text("hostname"))
                 .mount(directory.resolve("hosts"), "/etc/hosts", true)
                 .mount(Container.newVolume(directory.resolve(name + ".tmp")), "/tmp", false);

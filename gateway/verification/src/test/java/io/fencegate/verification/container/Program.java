@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A child process whose output goes to files. Closing it kills it and its descendants. */
 public final class Program implements AutoCloseable {
-    private static final long TIMEOUT_S = 180;
+    private static final long TIMEOUT_S = 300;
 
     private final List<String> command;
     private final Process process;
