@@ -3,6 +3,7 @@ package io.fencegate.verification.container;
 import static io.fencegate.verification.container.Program.assertContains;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class ComposeIT {
             "fencegate journal split --partitions 2 --ends \"$0\" && mkdir old && mv gateway partition* old";
     private static final String KEEP_FIRST = "mv old/partition0/gateway .";
     private static final String PACK_SECOND = "tar -cS -C old/partition1 gateway";
+    private static final int READS_MAX = 20;
     private static final String CHANNEL = "FENCEGATE_CLIENT_GATEWAY_CHANNEL";
 
     /** Up to ten JVMs share this host. */
@@ -130,7 +132,7 @@ final class ComposeIT {
         maintain(image, "gateway-0", "tar -x -C /tmp </tmp/backup.tar && " + RESTORE)
                 .succeed();
         start(GATEWAYS);
-        Await.slowlyUntil(() -> redis("FG.GET orders").contains("\r\nhello\r\n"), servers::toString);
+        awaitRecord();
     }
 
     /** Follows the same page. The name "orders" moves to the second partition. */
@@ -162,7 +164,16 @@ final class ComposeIT {
         final String first = services.get("proxy").text("environment." + CHANNEL);
         containers.get("proxy").environment(Map.of(CHANNEL, first + ";" + first.replace("gateway-", "second-")));
         start(List.of("gateway-0", "gateway-1", "gateway-2", "second-0", "second-1", "second-2", "proxy"));
-        Await.slowlyUntil(() -> redis("FG.GET orders").contains("\r\nhello\r\n"), servers::toString);
+        awaitRecord();
+    }
+
+    /** The first read after a restore gets GATEWAY_WENT_BACK, and one may time out while the proxy reconnects. */
+    private void awaitRecord() throws Exception {
+        final List<String> replies = new ArrayList<>();
+        do {
+            assertTrue(replies.size() < READS_MAX, () -> replies + "\n" + servers);
+            replies.add(redis("FG.GET orders"));
+        } while (!replies.get(replies.size() - 1).contains("\r\nhello\r\n"));
     }
 
     private void awaitEqualJournals() {
