@@ -375,7 +375,9 @@ class LauncherTest {
 
     @Test
     void asProcess1ItStopsAJvmThatHasNoHandlersYet() throws Exception {
-        wrapper = List.of("/usr/bin/unshare", "--map-root-user", "--pid", "--kill-child");
+        // A build that runs in the background ignores SIGINT, and a shell cannot trap a signal that starts ignored.
+        wrapper = List.of(
+                "/usr/bin/unshare", "--map-root-user", "--pid", "--kill-child", "/usr/bin/env", "--default-signal=INT");
         assumeTrue(
                 Files.isExecutable(Path.of(wrapper.get(0)))
                         && launch(List.of("read", "x")).exitCode() == 0,
