@@ -45,6 +45,27 @@ class BindAddressTest {
     }
 
     @Test
+    void upWarnsAboutTheServersThatIgnoreItAndItsPartitionsStayReachable() throws Exception {
+        final String dir = "--dir=" + directory.resolve("system");
+        try (Spawned up = Spawned.start(
+                directory,
+                "up",
+                dir,
+                "--nodes=1",
+                "--set=gateway.partitions=2",
+                "--set=gateway.warmup=0",
+                "--set=bind.address=127.0.0.2")) {
+            assertTrue(String.valueOf(up.line()).startsWith("READY"), up.err());
+
+            final InProcess list = InProcess.run("list", dir, "--set=client.timeout=30s");
+
+            assertEquals(0, list.exitCode(), list.err());
+            up.awaitErr("ignoring bind.address for the sequencer's nodes");
+            up.awaitErr("ignoring bind.address for the gateways");
+        }
+    }
+
+    @Test
     @Tag("full")
     void aSingleGatewayServes() throws Exception {
         configure("sequencer.nodes=1", "gateway.udp.requests=@:9100", "gateway.udp.answers=@:9101");

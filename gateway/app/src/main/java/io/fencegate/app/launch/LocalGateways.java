@@ -66,6 +66,9 @@ public final class LocalGateways {
         this.terminal = terminal;
         final int count = configuration.get(Settings.GATEWAY_PARTITIONS);
         PartitionDirectories.requireCount(configuration, directory, count);
+        if (count > 1 || Settings.isReplicated(configuration)) {
+            OwnAddress.warnIfIgnored(configuration, "the gateways");
+        }
         if (count == 1) {
             planned.add(plan(configuration, directory, floor));
             return;
@@ -147,6 +150,7 @@ public final class LocalGateways {
             final int port = components.add(PortReservation.udp(HOST, 2)).first();
             values.put(Settings.GATEWAY_UDP_REQUESTS, HOST + ":" + port);
             values.put(Settings.GATEWAY_UDP_RESPONSES, HOST + ":" + (port + 1));
+            values.put(Settings.BIND_ADDRESS, "");
         }
         if (partition.index() > 0) {
             // The first partition's warm-up compiles the code for all of them.

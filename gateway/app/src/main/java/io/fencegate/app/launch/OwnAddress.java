@@ -82,6 +82,16 @@ public final class OwnAddress {
         return configuration.get(Settings.BIND_ADDRESS).orElse(advertised);
     }
 
+    /** Logs a warning if {@code bind.address} is set, for servers that it does not apply to. */
+    static void warnIfIgnored(final Configuration configuration, final String servers) {
+        if (configuration.get(Settings.BIND_ADDRESS).isPresent()) {
+            ServerLog.writeLater(
+                    Level.WARN,
+                    "ignoring bind.address for " + servers + ", which all run in this process; it applies to a single"
+                            + " gateway, and to a node or member started with --node");
+        }
+    }
+
     private static String hostOf(final String endpoint) {
         return endpoint.substring(0, endpoint.lastIndexOf(':'));
     }

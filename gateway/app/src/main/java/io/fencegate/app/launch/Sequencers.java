@@ -74,6 +74,7 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Components components) {
+        OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes");
         final List<MemberEndpoints> members = localMembers(configuration, components);
         final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
