@@ -14,7 +14,8 @@ import org.agrona.CloseHelper;
 /**
  * The components that a process has launched. They are closed in reverse order, also after a failed launch.
  *
- * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters} and {@link #isStopping}.
+ * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters}, {@link #isRestarting} and
+ * {@link #isStopping}.
  */
 public final class Components implements AutoCloseable {
     /** Thrown when shutdown is requested during start-up. */
@@ -30,6 +31,7 @@ public final class Components implements AutoCloseable {
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
     private final Set<Path> counters = ConcurrentHashMap.newKeySet();
+    private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
     private final BooleanSupplier isShutdownRequested;
     private volatile boolean isClosed;
 
@@ -71,6 +73,16 @@ public final class Components implements AutoCloseable {
     /** Returns whether a component has its counters at a path. Other processes may use the same data directory. */
     public boolean hasCounters(final Path path) {
         return counters.contains(path);
+    }
+
+    /** Records how to find out that a component is up. It is not while it restarts inside this process. */
+    void addRunning(final BooleanSupplier isRunning) {
+        areRunning.add(isRunning);
+    }
+
+    /** Returns whether a component is restarting inside this process. */
+    public boolean isRestarting() {
+        return !areRunning.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
     /** Returns whether shutdown was requested, or the components are being closed for another reason. */

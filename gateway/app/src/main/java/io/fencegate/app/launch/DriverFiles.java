@@ -35,8 +35,10 @@ public final class DriverFiles {
     }
 
     /** Watches a driver that this process may restart. Its files are missing during the restart. */
-    static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Components components) {
+    public static void watchOwn(
+            final Path aeronDirectory, final BooleanSupplier isRunning, final Components components) {
         components.addCounters(aeronDirectory);
+        components.addRunning(isRunning);
         components.addCheck(new DriverFiles(aeronDirectory, isRunning, DELETED)::check);
     }
 

@@ -92,7 +92,7 @@ public final class ProcessMetrics implements AutoCloseable {
                         .read();
     }
 
-    /** A process that starts or stops is live and not ready, as is a member that restarts its media driver. */
+    /** A process that starts or stops is live and not ready, as is a member or node that restarts its driver. */
     private List<ServerHealth> inProcess(final List<ServerHealth> servers) {
         final List<ServerHealth> known = servers.isEmpty() ? List.of(ServerHealth.gone(role, "")) : servers;
         return known.stream()
@@ -107,6 +107,7 @@ public final class ProcessMetrics implements AutoCloseable {
         if (!isStarted) {
             return found.isReady() || !found.isLive() ? "STARTING" : found.state();
         }
-        return !found.isLive() && found.isMember() ? "RESTARTING" : found.state();
+        final boolean mayRestart = found.isMember() || found.role().equals("sequencer") && components.isRestarting();
+        return !found.isLive() && mayRestart ? "RESTARTING" : found.state();
     }
 }

@@ -1,0 +1,63 @@
+package io.fencegate.app.stat;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.Source;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.DriverFiles;
+import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.app.launch.SharedMemory;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The probes at {@code metrics.listen}, with a bare media driver in place of a node. */
+@Timeout(120)
+class ProcessMetricsTest {
+    private final ServerEndpoints endpoints = new ServerEndpoints();
+
+    @Test
+    void aSequencerNodeIsLiveWithoutItsDriverOnlyWhileItRestarts(@TempDir final Path directory) throws Exception {
+        final Configuration configuration = Configuration.of(
+                Settings.own(),
+                List.of(Source.texts("test", List.of("metrics.listen=127.0.0.1:0", "memory.directory=" + directory))));
+        final Path node = SharedMemory.of(configuration).deployedNode(DataDirectory.sequencer(directory), 1);
+        final AtomicBoolean isRunning = new AtomicBoolean(true);
+        try (Components components = new Components(() -> false);
+                ProcessMetrics metrics = ProcessMetrics.start(configuration, directory, "sequencer", components)) {
+            try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+                    .aeronDirectoryName(node.toString())
+                    .threadingMode(ThreadingMode.SHARED)
+                    .dirDeleteOnShutdown(true))) {
+                DriverFiles.watchOwn(Path.of(driver.aeronDirectoryName()), isRunning::get, components);
+                metrics.onStarted(endpoints);
+            }
+            assertEquals("503 sequencer node1 GONE", get("/health/live"));
+
+            isRunning.set(false);
+
+            assertEquals("200 sequencer node1 RESTARTING", get("/health/live"));
+            assertEquals("503 sequencer node1 RESTARTING", get("/health/ready"));
+        }
+    }
+
+    private String get(final String path) throws IOException, InterruptedException {
+        final URI uri = URI.create("http://" + endpoints.values().get(Settings.METRICS_LISTEN.name()) + path);
+        final HttpResponse<String> response = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body().strip();
+    }
+}
