@@ -1,12 +1,15 @@
 package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.NodeStateFile;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Answer;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestNetwork;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ class LaterVoteTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long LATER_TERM = 50;
     private static final int VOTER = 2;
+    private static final int CONFIRMATION_STREAM = 5202;
 
     private SequencerTestCluster cluster;
     private TestClient client;
@@ -62,17 +66,47 @@ class LaterVoteTest {
         assertEquals(VOTER, cluster.awaitLeader());
     }
 
+    @Test
+    void aNodeThatReseedsDoesNotSettleForTheLogOfAnEarlierTerm() throws IOException {
+        try (TestNetwork network = TestNetwork.open()) {
+            cluster.startAll();
+            final long token = acquire(1).token();
+            cluster.awaitReady();
+            final int leader = cluster.awaitLeader();
+            final int wiped = cluster.runningBut(leader).get(0);
+            cluster.wipe(wiped);
+            // The leader does not learn of the vote, and carries on.
+            network.drop(cluster.aeronDirectory(leader), CONFIRMATION_STREAM);
+            voteLater(cluster.runningBut(leader).get(0));
+
+            cluster.start(wiped);
+
+            Await.until(() -> cluster.hasNotice("waiting for the log of term " + LATER_TERM)
+                    || cluster.hasNotice("has copied the log"));
+            assertFalse(cluster.hasNotice("has copied the log"));
+            network.heal();
+            cluster.awaitReady();
+            assertTrue(cluster.member(wiped).leadershipTerm() > LATER_TERM);
+            assertEquals(token, acquire(1).token());
+        }
+    }
+
     private void restartWithALaterVote() throws IOException {
         acquire(1);
         cluster.awaitReady();
         cluster.stop(VOTER);
-        final File directory = cluster.directory(VOTER).resolve("cluster").toFile();
-        try (NodeStateFile state = new NodeStateFile(directory, false, 0)) {
-            state.proposeMaxCandidateTermId(LATER_TERM, 0, System.currentTimeMillis());
-        }
+        voteLater(VOTER);
         acquire(2);
         cluster.start(VOTER);
         cluster.awaitReady();
+    }
+
+    /** A running node sees the vote too, because it has the file mapped. */
+    private void voteLater(final int node) throws IOException {
+        final File directory = cluster.directory(node).resolve("cluster").toFile();
+        try (NodeStateFile state = new NodeStateFile(directory, false, 0)) {
+            state.proposeMaxCandidateTermId(LATER_TERM, 0, System.currentTimeMillis());
+        }
     }
 
     private Answer acquire(final long id) {

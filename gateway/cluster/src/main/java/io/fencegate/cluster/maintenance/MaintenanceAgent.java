@@ -256,8 +256,14 @@ public final class MaintenanceAgent implements Agent {
                     + members.unaware(membership.incarnation()));
             return 0;
         }
-        final boolean hasOlderTerm = service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId();
-        if (hasOlderTerm || !logCopy.hasReached(goal.logEnd())) {
+        // A further query may have fetched a snapshot that is newer than the statuses.
+        if (!logCopy.hasReached(Math.max(goal.logEnd(), extent.snapshotNewest()))) {
+            return 0;
+        }
+        if (service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId()) {
+            report("is copying the log and waiting for the log of term " + goal.candidateTermId()
+                    + " or later, because a member has voted in that term");
+            logCopy.querySoon(clock.time());
             return 0;
         }
         logCopy.close();
