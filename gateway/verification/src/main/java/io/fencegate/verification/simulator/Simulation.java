@@ -10,8 +10,10 @@ import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.client.ClientWorld;
+import io.fencegate.verification.simulator.client.InitClient;
 import io.fencegate.verification.simulator.client.KeyOperator;
 import io.fencegate.verification.simulator.client.LogTask;
+import io.fencegate.verification.simulator.client.RegistryChecker;
 import io.fencegate.verification.simulator.client.SimulatedClient;
 import io.fencegate.verification.simulator.client.Stranger;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
@@ -55,6 +57,7 @@ public final class Simulation {
     private static final long TAKE_OVER_UNIT_NS = 2_000;
 
     private static final int TAKE_OVER_WRITES = 2;
+    private static final int INIT_CLIENTS = 3;
     private static final long SETTLE_STEP_NS = 1_030_000_000L;
     private static final int SETTLE_STEPS_MAX = 60;
 
@@ -71,6 +74,8 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Stranger stranger;
     private final KeyOperator operator;
+    private final RegistryChecker registry = new RegistryChecker(tally);
+    private final List<InitClient> inits = new ArrayList<>();
     private int processes;
 
     private Simulation(final Plan plan) {
@@ -96,6 +101,11 @@ public final class Simulation {
                 plan.hasLogs());
         stranger = new Stranger(clientWorld, chance.of("stranger"));
         operator = new KeyOperator(clientWorld, keys, this::onKeysChanged, chance.of("operator"));
+        if (plan.has(StimulusKind.INIT)) {
+            for (int i = 0; i < INIT_CLIENTS; i++) {
+                inits.add(new InitClient("init" + i, clientWorld, registry, chance.of("init" + i)));
+            }
+        }
     }
 
     private Deployment deploy(final GatewaySettings ofGateway) {
@@ -149,6 +159,7 @@ public final class Simulation {
         gateway.processes().forEach(Actor::start);
         stranger.start();
         operator.start();
+        inits.forEach(Actor::start);
         cluster.eavesdrop(stranger::overhear);
         for (int i = 0; i < settings.clients(); i++) {
             clients.add(newClient());
@@ -190,6 +201,7 @@ public final class Simulation {
 
     /** Everything is well again: whoever asks gets an answer, and whoever is granted a lease can write. */
     private void probe() {
+        inits.forEach(InitClient::repeatAll);
         for (int i = 0; i < settings.resources(); i++) {
             final String resource = settings.resource(i);
             final SimulatedClient prober = newClient();
@@ -240,6 +252,7 @@ public final class Simulation {
             case RAISE_FLOOR -> raiseFloor(client, resource, amount);
             case CHANGE_LIMIT -> changeLimit(stimulus.resource(), amount);
             case ROTATE_KEY -> operator.rotate();
+            case INIT -> inits.get(stimulus.who() % inits.size()).init();
             case APPEND -> useLog(resource, LogTask.APPEND);
             case APPEND_LONG -> useLog(resource, LogTask.APPEND_LONG);
             case TRIM -> useLog(resource, LogTask.TRIM);
@@ -379,6 +392,7 @@ public final class Simulation {
         final List<Actor> all = new ArrayList<>(clients);
         all.addAll(gateway.processes());
         all.addAll(cluster.nodes());
+        all.addAll(inits);
         return all;
     }
 
@@ -419,6 +433,9 @@ public final class Simulation {
         final String unsettled = gateway.unsettled();
         if (unsettled != null) {
             return unsettled;
+        }
+        if (registry.violation() != null) {
+            return registry.violation();
         }
         return cluster.isAgreed()
                 ? cluster.mistimed()

@@ -32,7 +32,8 @@ class ControlsTest {
         return Stream.of(
                         TestForm.sample(Controls.ALL, 0, 6),
                         ReplicationControls.ALL,
-                        TestForm.sample(LogControls.ALL, 0, 3))
+                        TestForm.sample(LogControls.ALL, 0, 3),
+                        TestForm.sample(RegistryControls.ALL, 0, RegistryControls.ALL.size()))
                 .flatMap(List::stream);
     }
 
@@ -96,7 +97,8 @@ class ControlsTest {
     }
 
     static Stream<Control> allFaults() {
-        return Stream.of(Controls.ALL, ReplicationControls.ALL, LogControls.ALL).flatMap(List::stream);
+        return Stream.of(Controls.ALL, ReplicationControls.ALL, LogControls.ALL, RegistryControls.ALL)
+                .flatMap(List::stream);
     }
 
     /** It is refused before any simulation runs, so it cannot pass for a detected fault. */

@@ -26,6 +26,8 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
     private static final int LOSSES_PERCENT = 10;
     private static final int TAKE_OVERS_PERCENT = 15;
     private static final int TAKE_OVERS_MAX = 4;
+    private static final int INITS_PERCENT = 20;
+    private static final int INITS_MAX = 40;
 
     /**
      * Draws a plan.
@@ -69,6 +71,10 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
                 new Chance(seed).of("take over"),
                 endNs,
                 stimuli);
+        // A single simulated node never reaches the feature level of the registry.
+        if (settings.cluster().nodes() > 1) {
+            addAlone(StimulusKind.INIT, INITS_PERCENT, INITS_MAX, new Chance(seed).of("init"), endNs, stimuli);
+        }
         addLosses(new Chance(seed).of("directory"), endNs, stimuli);
         LogPlans.add(seed, false, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));

@@ -66,6 +66,8 @@ public enum StimulusKind {
     LOSE_DIRECTORY(true, 0),
     /** A new process writes under the ticket of a paused or cut-off holder with pending writes. Drawn by itself. */
     TAKE_OVER(false, 0),
+    /** A host registers a new journal with the sequencer, or repeats a request. Drawn by itself. */
+    INIT(false, 0),
 
     // Only ReplicatedPlans draws the following kinds.
 

@@ -71,6 +71,12 @@ public enum FaultKind {
     KEY_RETIRED("key of the seals retired"),
     /** An operator sets a limit of the sequencer. */
     LIMIT_SET("limit of the sequencer set"),
+    /** The registry refuses a journal, because an acknowledged one has some of its names. */
+    JOURNAL_REFUSED("competing journal refused"),
+    /** A journal with a higher floor replaces an acknowledged one in the registry. */
+    JOURNAL_REPLACED("journal replaced by a higher floor"),
+    /** The registry accepts an acknowledged journal again after a leader change. */
+    JOURNAL_REPEATED("journal accepted again in a new term"),
     /** A batch is sent in several messages. */
     BATCH_IN_PARTS("batch sent in parts"),
     /** A journal ends inside a batch after a kill or a loss of power. */
@@ -163,6 +169,7 @@ public enum FaultKind {
         final Set<FaultKind> kinds = EnumSet.complementOf(EnumSet.range(GATEWAY_START_BROKEN, DIRECTORY_RESTORED));
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
+        kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
         return kinds;
     }
 
