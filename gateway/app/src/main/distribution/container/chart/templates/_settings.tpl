@@ -74,6 +74,9 @@ journal.durability: replicated
 {{- end }}
 {{- end }}
 {{- if eq .name "gateway" }}
+{{- if and (eq (int .values.replicas) 1) (eq (get $settings "journal.durability" | lower) "replicated") }}
+{{- fail "journal.durability=replicated needs gateway.replicas=3 or 5" }}
+{{- end }}
 {{- /* A node can lose power, and every new pod has a new /dev/shm. */}}
 {{- $settings = mergeOverwrite (dict "journal.durability" "disk") $settings }}
 {{- end }}

@@ -15,6 +15,9 @@
 {{- if eq (int $values.gateway.pinnedCores) 1 }}
 {{- fail "gateway.pinnedCores must be 0 or at least 2: one core for the event loop, and one for the other threads" }}
 {{- end }}
+{{- if regexMatch "[:@][^/]*$" $values.image.repository }}
+{{- fail (printf "image.repository is %s; put the tag in image.tag, and a digest in image.digest" $values.image.repository) }}
+{{- end }}
 
 {{- define "fencegate.mebibytes" }}
 {{- $units := dict "Mi" 1 "Gi" 1024 "Ti" 1048576 "M" 0.953674 "G" 953.674 "T" 953674 }}

@@ -130,6 +130,8 @@ final class ChartTest {
                     a --set settings.journal.durability=disk        | which the chart decides
                     a --set gateway.settings.journal.directory=/tmp | which the chart decides
                     a --set settings.FENCEGATE_LOG_FORMAT=json      | not a setting's name
+                    a --set image.repository=example.net/fg:1.0     | put the tag in image.tag
+                    a --set gateway.replicas=1,settings.journal.durability=replicated | needs gateway.replicas=3 or 5
                     a.b                                             | is part of host names
                     """)
     void badValuesAreRefused(final String arguments, final String error) throws Exception {
