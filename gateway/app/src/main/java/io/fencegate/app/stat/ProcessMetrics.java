@@ -32,7 +32,7 @@ public final class ProcessMetrics implements AutoCloseable {
     private ProcessMetrics(
             final Configuration configuration, final Path directory, final String role, final Components components) {
         this.components = components;
-        // A driver and a single gateway share one counters file, so the role tells them apart. `up` has every role.
+        // A driver and a single gateway share one counters file, so the role distinguishes them. `up` has every role.
         final String checked = HealthCheck.ROLES.contains(role) ? role : null;
         this.role = checked == null ? "gateway" : checked;
         check = new HealthCheck(() -> read(configuration, directory), List::of, checked, this::inProcess);

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
 /**
- * Tells a running media driver from the files of one that was just killed. Both have a recent heartbeat, and a process
+ * Distinguishes a running media driver from the files of one that was just killed. Both have a recent heartbeat, and a process
  * with the driver's ID can exist in both cases, because a restarted container reuses its IDs. Only a running driver's
  * heartbeat advances.
  *

@@ -10,7 +10,7 @@ import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.egress.RegistryPublisher;
 
 /**
- * Handles the commands for the registry of journals, and tells it when gateways may have run without an entry.
+ * Handles the commands for the registry of journals, and records when gateways may have run without an entry.
  *
  * <p>Runs on the service thread.
  */
