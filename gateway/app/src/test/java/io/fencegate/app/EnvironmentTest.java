@@ -92,6 +92,9 @@ class EnvironmentTest {
                 "FENCEGATE_JORNAL_DURABILITY", "secret",
                 "FENCEGATE_AERON_TERM_BUFER_LENGTH", "secret",
                 "FENCEGATE_PROXY_PASSWORD", "secret",
+                "FENCEGATE_RETAIN_LENGTH", "secret",
+                "FENCEGATE_DURABILITY", "secret",
+                "FENCEGATE_PARTITION", "secret",
                 "FENCEGATE_DIR", "secret"));
 
         assertEquals(0, printed.exitCode(), printed.err());
@@ -99,10 +102,20 @@ class EnvironmentTest {
                 "FENCEGATE_JORNAL_DURABILITY, did you mean FENCEGATE_JOURNAL_DURABILITY?",
                 "FENCEGATE_AERON_TERM_BUFER_LENGTH, did you mean FENCEGATE_AERON_TERM_BUFFER_LENGTH?",
                 "FENCEGATE_PROXY_PASSWORD; --print-config lists",
+                "FENCEGATE_RETAIN_LENGTH, did you mean FENCEGATE_JOURNAL_RETAIN_LENGTH",
+                "FENCEGATE_DURABILITY, did you mean FENCEGATE_JOURNAL_DURABILITY or FENCEGATE_SEQUENCER_DURABILITY?",
+                "FENCEGATE_PARTITION, did you mean FENCEGATE_GATEWAY_PARTITION?",
                 "FENCEGATE_DIR; pass --dir")) {
             assertTrue(printed.err().contains("names no setting: " + warning), printed.err());
         }
         assertFalse(printed.err().contains("secret"), printed.err());
+    }
+
+    @Test
+    void initWarnsAsAServerDoes() {
+        final InProcess init = InProcess.run(Map.of("FENCEGATE_DURABILITY", "disk"), "", "init", "--dir=" + directory);
+
+        assertTrue(init.err().contains("names no setting: FENCEGATE_DURABILITY"), init.err());
     }
 
     @Test

@@ -25,6 +25,10 @@ public final class EnvironmentSettings {
     private static final String SERVICE_LINK =
             ".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT|PORT_\\d+_(TCP|UDP|SCTP)(_(ADDR|PORT|PROTO))?)";
 
+    /** Variables that Fencegate sets or reads, and that are not settings. */
+    private static final String OWN = PREFIX
+            + "(URL|TOKEN|TICKET|PROFILE|CACHE|JVM_ARGS|IMAGE|ALLOW_WORLD_READABLE_SECRETS|CALLER_ENVIRONMENT_.*)";
+
     /** Options that look as if they had a variable. */
     private static final Set<String> OPTIONS = Set.of("CONFIG", "DIR", "NODE");
 
@@ -74,8 +78,8 @@ public final class EnvironmentSettings {
     }
 
     /**
-     * Returns a warning for each variable that names no setting but is probably meant to: it resembles one, or starts
-     * with the first word of one. Values are left out, because they may be secrets.
+     * Returns a warning for each variable that names no setting but is probably meant to: it resembles one, is the
+     * end of one, or starts with the first word of one. Values are left out, because they may be secrets.
      */
     public List<String> warnings(final List<Setting<?>> settings) {
         final Map<String, String> names = namesByVariable(settings);
@@ -83,10 +87,10 @@ public final class EnvironmentSettings {
                 .map(EnvironmentSettings::suffix)
                 .sorted()
                 .toList();
-        final Pattern serviceLink = Pattern.compile(SERVICE_LINK);
+        final Pattern expected = Pattern.compile(OWN + "|" + SERVICE_LINK);
         final List<String> warnings = new ArrayList<>();
         for (final String variable : variables.keySet()) {
-            if (!names.containsKey(variable) && !serviceLink.matcher(variable).matches()) {
+            if (!names.containsKey(variable) && !expected.matcher(variable).matches()) {
                 advice(suffix(variable), known)
                         .ifPresent(advice -> warnings.add(
                                 "ignoring an environment variable that names no setting: " + variable + advice));
@@ -100,6 +104,14 @@ public final class EnvironmentSettings {
             return Optional.of("; pass --" + suffix.toLowerCase(Locale.ROOT) + " instead");
         }
         final String upper = suffix.toUpperCase(Locale.ROOT);
+        final List<String> completions = known.stream()
+                .filter(name -> name.endsWith("_" + upper))
+                .map(name -> PREFIX + name)
+                .filter(variable -> !variable.startsWith(AERON_PREFIX))
+                .toList();
+        if (!completions.isEmpty()) {
+            return Optional.of(", did you mean " + String.join(" or ", completions) + "?");
+        }
         final String group = upper.substring(0, upper.indexOf('_') + 1);
         final boolean isInGroup = !group.isEmpty() && known.stream().anyMatch(name -> name.startsWith(group));
         return Configuration.nearest(upper, known)

@@ -81,6 +81,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration configuration) {
+        ConfigurationOptions.warnAboutVariables(configuration, terminal);
         final Duration wait = Durations.read("--wait", waitText, 1);
         final OptionalInt index = node == null
                 ? OptionalInt.empty()
