@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,10 +58,12 @@ public final class NodeChoice {
      * @throws CommandException USAGE if the host name selects no node, or several
      */
     public int index(final Configuration configuration, final Setting<List<String>> members, final Terminal terminal) {
-        return given.orElseGet(() -> indexOfHost(hostName(terminal), members.name(), configuration.get(members)));
+        return given.orElseGet(() ->
+                indexOfHost(hostName(terminal), members.name(), configuration.get(members), terminal::printNotice));
     }
 
-    static int indexOfHost(final String hostName, final String setting, final List<String> members) {
+    static int indexOfHost(
+            final String hostName, final String setting, final List<String> members, final Consumer<String> notices) {
         if (members.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE, setting + " is not set: --node needs the addresses of all nodes, in order");
@@ -75,7 +78,11 @@ public final class NodeChoice {
         }
         final Matcher ordinal = ORDINAL.matcher(own);
         if (matches.length == 0 && ordinal.matches() && Integer.parseInt(ordinal.group(1)) < members.size()) {
-            return Integer.parseInt(ordinal.group(1));
+            final int index = Integer.parseInt(ordinal.group(1));
+            notices.accept(
+                    "--node hostname chose node " + index + " by the number that ends the host name, which matches"
+                            + " no entry of " + setting + ": hostname=" + hostName + " address=" + members.get(index));
+            return index;
         }
         final String reason = matches.length > 1
                 ? "the host name matches several nodes"
