@@ -11,12 +11,15 @@ import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.sequencer.FreePorts;
+import io.fencegate.sequencer.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
@@ -58,11 +61,23 @@ class SplitTest {
         assertTrue(audit.contains("orders") && !audit.contains("invoices") && !audit.contains("WRONG_"), audit);
 
         IoUtil.delete(system().resolve("partition1/journal").toFile(), false);
-        assertDone(InProcess.run("restore", directory + "/old", "--dir", system() + "/partition1", "--floor", "99"));
+        final InProcess stopped =
+                InProcess.run("acquire", "orders", "--dir", system().toString(), "--set", membersOfUp());
+        assertTrue(stopped.err().contains("Fencegate is not running"), stopped.err());
+        assertDone(InProcess.run("restore", directory + "/old", "--dir", system() + "/partition1"));
         try (Spawned refused = start("--partitions", "2")) {
             assertEquals(2, refused.awaitExit(), refused.err());
             assertTrue(refused.err().contains("journal split --partitions 2"), refused.err());
         }
+    }
+
+    private String membersOfUp() throws IOException {
+        final int port = FreePorts.inARow("localhost", 3 * MemberEndpoints.PORTS);
+        final StringJoiner members = new StringJoiner(",", "sequencer.members=", "");
+        for (int node = 0; Files.exists(system().resolve("sequencer/node" + node)); node++) {
+            members.add("localhost:" + (port + node * MemberEndpoints.PORTS));
+        }
+        return members.toString();
     }
 
     @Test

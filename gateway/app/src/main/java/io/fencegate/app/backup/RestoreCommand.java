@@ -97,7 +97,7 @@ public final class RestoreCommand extends ClientCommand {
         try {
             final JournalRestore restore = JournalRestore.prepare(backup, journal);
             if (floorText == null) {
-                acquireFloor(settings, directory);
+                acquireFloor(settings, PartitionDirectories.outerOf(directory));
             }
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);

@@ -20,12 +20,9 @@ import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.RegistryPage;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Reaches the registry with a gateway's configuration, through a media driver of its own.
@@ -54,13 +51,7 @@ final class SequencerRegistry implements Registry {
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
             return "";
         }
-        final String given = configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
-        return given.isEmpty()
-                ? IntStream.range(0, members.size())
-                        .mapToObj(node -> node + "=" + members.get(node))
-                        .collect(Collectors.joining(","))
-                : given;
+        return ClientSettings.withMembersAsEndpoints(configuration).get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
     }
 
     @Override

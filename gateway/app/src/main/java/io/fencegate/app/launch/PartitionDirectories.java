@@ -28,6 +28,13 @@ public final class PartitionDirectories {
         return directory.resolve("partition" + index);
     }
 
+    /** Returns the data directory that holds a partition's directory; any other directory is returned as it is. */
+    public static Path outerOf(final Path directory) {
+        final Path outer = directory.getParent();
+        final int count = outer == null ? 0 : countOf(outer);
+        return IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory)) ? outer : directory;
+    }
+
     /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */
     public static int countOf(final Path directory) {
         return IntStream.rangeClosed(2, Partition.COUNT_MAX)
@@ -85,9 +92,9 @@ public final class PartitionDirectories {
 
     /** Throws USAGE if a directory is one of the partitions of {@code up}, which can only be split together. */
     public static void requireOutsideOfUp(final Path directory) {
-        final Path outer = directory.getParent();
-        final int count = outer == null ? 0 : countOf(outer);
-        if (IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory))
+        final Path outer = outerOf(directory);
+        final int count = countOf(outer);
+        if (!outer.equals(directory)
                 && !GatewayDirectory.holdsSeparateMember(directory)
                 && IntStream.range(0, count).allMatch(index -> Files.exists(of(outer, index)))) {
             throw new CommandException(

@@ -27,6 +27,16 @@ public final class StoppedSequencer {
         return !isNamed && DataDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
     }
 
+    /** Returns whether {@code sequencer.members} lists the nodes of the {@code up} that a directory belongs to. */
+    public static boolean hasAllMembers(final Configuration configuration, final Path directory) {
+        final int members = configuration.get(Settings.SEQUENCER_MEMBERS).size();
+        if (members == 0) {
+            return false;
+        }
+        final Path outer = PartitionDirectories.outerOf(directory);
+        return DataDirectory.hadJournal(outer) && nodes(outer) == members;
+    }
+
     /** Starts the data directory's sequencer, and returns a configuration with which a client reaches it. */
     public static Configuration launch(
             final Configuration configuration,

@@ -13,6 +13,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.StoppedSequencer;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
@@ -78,6 +79,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         configuration = options.read(terminal);
+        if (target != Target.GATEWAY
+                && !options.hasRemoteUrl()
+                && !StoppedSequencer.hasAllMembers(configuration, options.directory(terminal))) {
+            configuration = ClientSettings.withMembersAsEndpoints(configuration);
+        }
         if (options.printOnly()) {
             ConfigurationOptions.print(configuration, terminal, output.json());
             return ExitCode.DONE.code();

@@ -9,12 +9,31 @@ import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Turns the {@code client.*} settings into the client library's, for commands and the proxy. Thread-safe. */
 public final class ClientSettings {
     private ClientSettings() {}
+
+    /** Fills an empty {@code client.sequencer.endpoints} from {@code sequencer.members}, unless tokens are external. */
+    public static Configuration withMembersAsEndpoints(final Configuration configuration) {
+        final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
+        if (members.isEmpty()
+                || !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                || configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            return configuration;
+        }
+        final String endpoints = IntStream.range(0, members.size())
+                .mapToObj(node -> node + "=" + members.get(node))
+                .collect(Collectors.joining(","));
+        return configuration.with(
+                Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints), Settings.SEQUENCER_MEMBERS.name());
+    }
 
     /** Returns the addresses, timeouts, label and idle strategy, without a login. It may wait for the name service. */
     public static ClientConfig of(final Configuration configuration, final String aeronDirectoryName) {
