@@ -54,7 +54,6 @@ class InitTest {
                 root.resolve("fencegate.properties"),
                 List.of(
                         "sequencer.members=localhost:" + port,
-                        "client.sequencer.endpoints=0=localhost:" + port,
                         "sequencer.credentials.file=" + root.resolve("credentials"),
                         "sequencer.operator=root",
                         "client.credentials.file=" + root.resolve("root.login"),
@@ -81,6 +80,7 @@ class InitTest {
                 "a",
                 "init --set client.credentials.file=" + root.resolve("alice.login") + PATIENTLY);
 
+        assertPrints(1, ". If the gateway at " + root.resolve("a/journal") + " still runs, do not", "b", "init");
         assertPrints(1, "TAKEN", "b", "init");
         assertPrints(1, "OVERLAP", "b", "init --set gateway.partition=0/2");
         final Spawned second = start("b", "gateway --floor 0" + PATIENTLY);
@@ -90,6 +90,9 @@ class InitTest {
         assertPrints(0, "location=" + root.resolve("a/journal"), "b", "sequencer journals");
         assertPrints(1, "no journal is registered", "b", "sequencer journals forget 0/2");
         assertPrints(0, "FORGOTTEN partition=0/1", "b", "sequencer journals forget 0/1");
+        final InProcess empty = InProcess.run(arguments("b", "sequencer journals"));
+        assertTrue(empty.out().isEmpty() && empty.err().contains("no journals are registered"), empty::toString);
+        assertPrints(0, "", "b", "acquire floor --ttl 1s");
         assertPrints(0, "CREATED", "b", "init");
         assertPrints(1, "TAKEN", "a", "init" + PATIENTLY);
 
@@ -115,6 +118,8 @@ class InitTest {
         assertPrints(0, "registered=true", parent + "/partition0", "init --set gateway.partition=0/2" + PATIENTLY);
         assertPrints(2, "name one", parent, "init");
         assertPrints(1, "OVERLAP", "copy", "init --floor 0" + PATIENTLY);
+        assertPrints(1, "fencegate journal split --partitions 2", "copy", "init" + PATIENTLY);
+        assertPrints(2, "; set gateway.partition=1/2", parent + "/partition1", "init");
     }
 
     @Test

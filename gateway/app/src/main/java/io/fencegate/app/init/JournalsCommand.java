@@ -75,6 +75,9 @@ public final class JournalsCommand extends ClientCommand {
             return ExitCode.DONE.code();
         }
         all.journals().forEach(entry -> print(Refusal.toJson(entry), Refusal.toText(entry)));
+        if (all.journals().isEmpty()) {
+            terminal().printNotice("no journals are registered");
+        }
         if (!all.isComplete()) {
             terminal()
                     .printNotice("gateways may exist that are not listed; fencegate init adds each, and creates a"

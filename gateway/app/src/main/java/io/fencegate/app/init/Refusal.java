@@ -77,16 +77,23 @@ final class Refusal {
         final String forget = " If that journal was given up on purpose, run: fencegate sequencer journals forget "
                 + known.partition();
         if (outcome == RegistryOutcome.OVERLAP) {
-            return "Check gateway.partition. A journal that was split never serves again." + forget;
+            final int count = known.partition().count();
+            return "Check gateway.partition. A journal that was split never serves again."
+                    + (count % own.partition().count() == 0
+                            ? " To replace a lost partition from a backup from before the split, first run:"
+                                    + " fencegate journal split --partitions " + count
+                            : forget);
         }
+        final String warning = "If the gateway at " + known.location() + " still runs, do not start this one. ";
         if (change.action() == RegistryAction.ADOPT) {
-            return "This is a second gateway, or one that was replaced. To serve from it, stop the other one for good"
+            return warning
+                    + "This is a second gateway, or one that was replaced. To serve from it, stop the other one for good"
                     + " and pass --floor TOKEN once, with " + NEW_TOKEN + "." + forget;
         }
         if (own.floor() > 0) {
-            return "A replacement needs a floor above " + Formats.token(known.floor()) + "; use " + NEW_TOKEN;
+            return warning + "A replacement needs a floor above " + Formats.token(known.floor()) + "; use " + NEW_TOKEN;
         }
-        return "Never run two gateways for one partition. "
+        return warning
                 + (own.isReplicated() ? "If another member has that journal, run fencegate init there first. " : "")
                 + IF_LOST + "." + forget;
     }

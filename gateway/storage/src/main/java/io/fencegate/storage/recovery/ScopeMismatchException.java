@@ -58,9 +58,10 @@ public final class ScopeMismatchException extends IllegalArgumentException {
             final Partition stored, final Partition configured, final String directory) {
         return new ScopeMismatchException("the directory belongs to partition " + stored
                 + ", but this gateway is partition " + configured + ": directory=" + directory
+                + "; set gateway.partition=" + stored
                 + (configured.count() > stored.count() && configured.count() % stored.count() == 0
-                        ? "; restore the setting, or split this data, or a backup from before a split, with:"
+                        ? ", or split this data, or a backup from before a split, with:"
                                 + " fencegate journal split --partitions " + configured.count()
-                        : "; restore the setting"));
+                        : ""));
     }
 }
