@@ -149,8 +149,12 @@ final class NodeContexts {
 
     ConsensusModule.Context consensusModule(final Runnable terminationHook) {
         final ClusterTimings timings = config.timings();
-        return new ConsensusModule.Context()
-                .aeronDirectoryName(aeronDirectory)
+        final ConsensusModule.Context context = new ConsensusModule.Context();
+        final NominationDelays nominations = new NominationDelays(
+                config.memberId(),
+                config.members().size(),
+                () -> context.leadershipTermIdCounter().get());
+        return context.aeronDirectoryName(aeronDirectory)
                 .clusterDir(directories.cluster())
                 .markFileDir(directories.run())
                 .clusterMemberId(config.memberId())
@@ -168,6 +172,7 @@ final class NodeContexts {
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.electionTimeoutMs()))
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatIntervalMs()))
                 .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.startupCanvassMs()))
+                .random(nominations)
                 .clusterClock(clock)
                 .epochClock(clock)
                 .threadFactory(threadFactory(ClusterThread.CONSENSUS))
