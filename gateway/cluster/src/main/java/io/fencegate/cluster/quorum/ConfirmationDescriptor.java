@@ -24,6 +24,12 @@ final class ConfirmationDescriptor {
     /** The sender can apply the records of journal schema 4. Earlier releases ignore this flag. */
     static final int OFFSETS_FLAG = 4;
 
+    /** From a follower: its fingerprint is not the leader's. */
+    static final int DIFFERS_FLAG = 8;
+
+    /** From a leader with a fingerprint: a majority has confirmed in its term, and so has that fingerprint. */
+    static final int CONFIRMED_FLAG = 16;
+
     private static final int FORMAT = 0x4647_0101;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int FLAGS_OFFSET = 6;

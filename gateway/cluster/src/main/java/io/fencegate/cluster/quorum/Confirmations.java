@@ -1,5 +1,7 @@
 package io.fencegate.cluster.quorum;
 
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CONFIRMED_FLAG;
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.DIFFERS_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LEADER_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.OFFSETS_FLAG;
@@ -174,7 +176,8 @@ public final class Confirmations implements LongConsumer {
         if (tracker.isOutdated()) {
             stepDown.request(term, tracker.voteTermHighest(), nowMs);
         }
-        ConfirmationDescriptor.encode(message, memberId, LEADER_FLAG, term, term, recorded);
+        final int flags = LEADER_FLAG | (fingerprint != 0 && tracker.confirmedPosition() > 0 ? CONFIRMED_FLAG : 0);
+        ConfirmationDescriptor.encode(message, memberId, flags, term, term, recorded);
         ConfirmationDescriptor.fingerprint(message, fingerprint);
         for (final PeerStream peer : peers) {
             if (peer != null) {
@@ -190,7 +193,9 @@ public final class Confirmations implements LongConsumer {
         state.onLeaderCommit(leaderCommit);
         final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
-            final int flags = OFFSETS_FLAG | (isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0);
+            final int flags = OFFSETS_FLAG
+                    | (isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0)
+                    | (state.differsFromLeader(term) ? DIFFERS_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
                 sentPosition = recorded;
@@ -249,11 +254,17 @@ public final class Confirmations implements LongConsumer {
                     ConfirmationDescriptor.logPosition(buffer, offset),
                     ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
             tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
+            if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
+                tracker.onDiffers(sender, logTerm);
+            }
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;
             leaderTerm = logTerm;
             leaderCommit = ConfirmationDescriptor.logPosition(buffer, offset);
             if (state.onLeadersFingerprint(logTerm, ConfirmationDescriptor.fingerprint(buffer, offset, length))) {
+                onChange.run();
+            }
+            if (ConfirmationDescriptor.hasFlag(buffer, offset, CONFIRMED_FLAG) && state.onLeaderConfirmed(logTerm)) {
                 onChange.run();
             }
         }

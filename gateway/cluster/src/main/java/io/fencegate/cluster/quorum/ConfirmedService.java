@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
 /**
  * Applies {@link Confirmations} to a service that responds through cluster sessions. The leader sends a message only
  * once a majority has confirmed, in its term, the entry that caused it. A follower confirms only if its state at the
- * start of the term was the leader's.
+ * start of the term was the leader's. A leader or follower whose state differed from a majority's stops.
  *
  * <p>The service waits in the offer, so it still learns whether the client accepted each message. Confirmations arrive
  * with the reports on which Aeron commits, so there is normally nothing to wait for.
@@ -144,13 +144,12 @@ public final class ConfirmedService implements ClusteredService {
     }
 
     private void compareWithLeader() {
-        final long leaders = quorum.leadersFingerprint(term);
-        if (leaders == 0) {
-            return;
-        }
-        if (leaders != quorum.ownFingerprint(term)) {
+        if (quorum.differsFromMajority(term)) {
             throw new DivergedLogException(
-                    "has applied other log entries than the leader: term=" + term + " logPosition=" + termPosition);
+                    "has applied other log entries than the majority: term=" + term + " logPosition=" + termPosition);
+        }
+        if (quorum.leadersFingerprint(term) != quorum.ownFingerprint(term)) {
+            return;
         }
         isChecked = true;
         quorum.onChecked(termPosition);
@@ -164,7 +163,7 @@ public final class ConfirmedService implements ClusteredService {
             return true;
         }
         while (quorum.confirmedPosition(term) < cluster.logPosition() && host.doAllConfirm()) {
-            if (quorum.leadingTerm() != term || host.isStopped()) {
+            if (quorum.leadingTerm() != term || quorum.differsFromMajority(term) || host.isStopped()) {
                 return false;
             }
             cluster.idleStrategy().idle();

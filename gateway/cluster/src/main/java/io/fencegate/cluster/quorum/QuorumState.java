@@ -10,6 +10,8 @@ public final class QuorumState {
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
     private volatile boolean areAllUpgraded;
+    private volatile long confirmedLeadersTerm = QuorumTracker.NO_TERM;
+    private volatile long contradictedTerm = QuorumTracker.NO_TERM;
     private volatile long joinPosition = Long.MAX_VALUE;
     private volatile TermStart ownStart = TermStart.NONE;
     private volatile TermStart leadersStart = TermStart.NONE;
@@ -91,6 +93,30 @@ public final class QuorumState {
         return true;
     }
 
+    /** Returns whether both fingerprints of a term are known, and differ. */
+    boolean differsFromLeader(final long term) {
+        final long own = ownFingerprint(term);
+        final long leaders = leadersFingerprint(term);
+        return own != 0 && leaders != 0 && own != leaders;
+    }
+
+    /** Notes that a majority has the fingerprint of a term's leader. Returns whether that is new. */
+    boolean onLeaderConfirmed(final long term) {
+        if (confirmedLeadersTerm == term) {
+            return false;
+        }
+        confirmedLeadersTerm = term;
+        return true;
+    }
+
+    /**
+     * Returns whether a majority started the term in another state than this member. A difference from the leader alone
+     * does not show which of the two has diverged.
+     */
+    boolean differsFromMajority(final long term) {
+        return contradictedTerm == term || confirmedLeadersTerm == term && differsFromLeader(term);
+    }
+
     void onLeaderCommit(final long logPosition) {
         if (joinPosition == Long.MAX_VALUE) {
             joinPosition = logPosition;
@@ -103,6 +129,10 @@ public final class QuorumState {
 
     /** Returns whether anything changed. A position of a new term is published after that term. */
     boolean update(final QuorumTracker tracker) {
+        if (tracker.isContradicted() && contradictedTerm != tracker.term()) {
+            contradictedTerm = tracker.term();
+            return true;
+        }
         final long position = tracker.confirmedPosition();
         final boolean isLow = tracker.isLowOnSpace();
         final boolean areUpgraded = tracker.areAllUpgraded();

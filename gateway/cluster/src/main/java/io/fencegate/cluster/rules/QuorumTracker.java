@@ -18,6 +18,7 @@ public final class QuorumTracker {
     private final long[] positions;
     private final boolean[] areLowOnSpace;
     private final boolean[] areUpgraded;
+    private final boolean[] doDiffer;
     private long term = NO_TERM;
     private long voteTermHighest = NO_TERM;
 
@@ -32,6 +33,7 @@ public final class QuorumTracker {
         positions = new long[members];
         areLowOnSpace = new boolean[members];
         areUpgraded = new boolean[members];
+        doDiffer = new boolean[members];
     }
 
     /**
@@ -45,6 +47,7 @@ public final class QuorumTracker {
         Arrays.fill(positions, 0);
         Arrays.fill(areLowOnSpace, false);
         Arrays.fill(areUpgraded, false);
+        Arrays.fill(doDiffer, false);
     }
 
     /**
@@ -85,11 +88,17 @@ public final class QuorumTracker {
 
     /** {@return whether a majority is low on space; a minority stops when it runs out, and the others go on} */
     public boolean isLowOnSpace() {
-        int count = 0;
-        for (final boolean isLow : areLowOnSpace) {
-            count += isLow ? 1 : 0;
-        }
-        return isMajority(count);
+        return isMajority(areLowOnSpace);
+    }
+
+    /** Notes that a follower's state at the start of {@code logTerm} was not its leader's. */
+    public void onDiffers(final int member, final long logTerm) {
+        doDiffer[member] |= term != NO_TERM && logTerm == term;
+    }
+
+    /** {@return whether a majority has reported that in this term, so that the leader is the one that has diverged} */
+    public boolean isContradicted() {
+        return isMajority(doDiffer);
     }
 
     /** Notes whether a member, which may be this one, has reported that it can apply the records that need offsets. */
@@ -128,6 +137,14 @@ public final class QuorumTracker {
             count += other >= position ? 1 : 0;
         }
         return count;
+    }
+
+    private boolean isMajority(final boolean[] members) {
+        int count = 0;
+        for (final boolean isCounted : members) {
+            count += isCounted ? 1 : 0;
+        }
+        return isMajority(count);
     }
 
     private boolean isMajority(final int count) {

@@ -103,10 +103,25 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
     }
 
     @Test
-    void aFollowerWithAnotherFingerprintStops() {
+    void aFollowerWithAnotherFingerprintStopsOnlyOnceAMajorityHasTheLeaders() {
+        quorum.onLeaderConfirmed(TERM - 1);
         quorum.onLeadersFingerprint(TERM, quorum.ownFingerprint(TERM) + 2);
+        service.doBackgroundWork(0);
+        assertEquals(0, quorum.checkedPosition());
+
+        quorum.onLeaderConfirmed(TERM);
         assertThrows(DivergedLogException.class, () -> service.doBackgroundWork(0));
         assertEquals(0, quorum.checkedPosition());
+    }
+
+    @Test
+    void aLeaderThatAMajorityContradictsDropsTheResponseAndStops() {
+        whileWaiting.add(() -> contradict(1, TERM));
+        whileWaiting.add(() -> contradict(2, TERM - 1));
+        whileWaiting.add(() -> contradict(2, TERM));
+        assertEquals(0, respond());
+        assertEquals(0, whileWaiting.size());
+        assertThrows(DivergedLogException.class, () -> service.doBackgroundWork(0));
     }
 
     @Override
@@ -131,6 +146,11 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
 
     private void confirm(final int member, final long term, final long position) {
         tracker.onConfirmation(member, term, term, position, false);
+        quorum.update(tracker);
+    }
+
+    private void contradict(final int member, final long term) {
+        tracker.onDiffers(member, term);
         quorum.update(tracker);
     }
 
