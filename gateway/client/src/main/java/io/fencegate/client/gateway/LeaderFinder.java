@@ -65,7 +65,11 @@ public final class LeaderFinder implements AutoCloseable {
             if (session == null) {
                 continue;
             }
+            final boolean wasConnecting = session.isConnecting();
             session.poll(System.nanoTime());
+            if (wasConnecting && !session.isConnecting()) {
+                search.onConnected(member, nowNs);
+            }
             if (session.isActive()) {
                 sessions[member] = null;
                 leader = member;

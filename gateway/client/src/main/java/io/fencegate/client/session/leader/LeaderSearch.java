@@ -24,6 +24,12 @@ public final class LeaderSearch {
     private static final long RECONNECT_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long RECONNECT_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /**
+     * A connection to a member that is down keeps trying by itself, and goes on for 5 s after it is closed. If it were
+     * replaced often, the member would start with several dead connections of each client to serve before the live one.
+     */
+    private static final int ATTEMPT_GROWTH_MAX = 8;
+
     private final Member[] members;
     private final MemberPort port;
     private boolean isRunning;
@@ -88,6 +94,14 @@ public final class LeaderSearch {
             return false;
         }
         return true;
+    }
+
+    /** The connection has reached the member, which gets a whole timeout to respond to the Hello that was sent. */
+    public void onConnected(final int index, final long nowNs) {
+        final Member member = members[index];
+        if (member.state == State.AWAITING_RESPONSE) {
+            member.await(nowNs);
+        }
     }
 
     /** The member has refused a Hello with {@code RECOVERING}. */
@@ -184,7 +198,8 @@ public final class LeaderSearch {
         Member(final String name, final CallTimes times, final Jitter jitter) {
             this.name = name;
             final long attemptNs = times.attemptTimeoutNs();
-            timeout = new RetryTimer(attemptNs, Math.max(attemptNs, 2 * attemptNs));
+            final long longestNs = Math.min(attemptNs, Long.MAX_VALUE / ATTEMPT_GROWTH_MAX) * ATTEMPT_GROWTH_MAX;
+            timeout = new RetryTimer(attemptNs, Math.max(attemptNs, longestNs));
             afterLoss = new Backoff(RECONNECT_FIRST_NS, RECONNECT_LONGEST_NS, jitter);
             afterRefusal = times.newBackoff(jitter);
         }

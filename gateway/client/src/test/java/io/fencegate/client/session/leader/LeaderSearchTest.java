@@ -47,6 +47,26 @@ class LeaderSearchTest implements MemberPort {
     }
 
     @Test
+    void aMemberThatStaysDownIsLeftFewConnections() {
+        final List<Long> connectsMs = new ArrayList<>();
+        for (long ms = 0; ms < 30_000; ms++) {
+            if (work(ms, LeaderSearch.NONE).contains("connect 0")) {
+                connectsMs.add(ms);
+            }
+        }
+        assertEquals(List.of(0L, 1_001L, 3_002L, 7_003L, 15_004L, 23_005L), connectsMs);
+    }
+
+    @Test
+    void aMemberThatAppearsAtTheEndOfAnAttemptGetsAWholeTimeout() {
+        work(0, 2);
+        search.onConnected(0, 900 * MS);
+        assertEquals(List.of("disconnect 1"), work(1_000, 2));
+        assertEquals(List.of("connect 1"), work(1_899, 2));
+        assertEquals(List.of("disconnect 0"), work(1_900, 2));
+    }
+
+    @Test
     void silenceCountsFromTheRequestOrTheLastResponse() {
         final SilenceTimer timer = new SilenceTimer();
         assertFalse(timer.isSilent(0, false, 0));
