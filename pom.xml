@@ -29,6 +29,9 @@
         <module>gateway/testkit</module>
         <module>gateway/zookeeper</module>
         <module>gateway/etcd</module>
+        <module>gateway/micrometer</module>
+        <module>gateway/shedlock</module>
+        <module>gateway/spring</module>
         <module>gateway/proxy</module>
         <module>gateway/app</module>
         <module>benchmarks</module>
@@ -65,6 +68,15 @@
         <!-- slf4j and logback: the libraries log through slf4j; logback keeps them quiet by default. -->
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.6</logback.version>
+        <!-- Micrometer: the oldest supported line, which Spring Boot 3.5 brings. -->
+        <micrometer.version>1.15.12</micrometer.version>
+        <!-- ShedLock: the lock interface of scheduled jobs. -->
+        <shedlock.version>7.9.0</shedlock.version>
+        <!-- Spring: the starter is compiled against the older line, and tested on both. -->
+        <spring-boot.version>3.5.16</spring-boot.version>
+        <spring-boot-4.version>4.2.0</spring-boot-4.version>
+        <spring-integration.version>6.5.10</spring-integration.version>
+        <spring-integration-7.version>7.2.0</spring-integration-7.version>
         <!-- JUnit 5: tests. -->
         <junit.version>5.14.4</junit.version>
         <!-- Jazzer: looks for bytes that a decoder does not bear, guided by what they reach. -->
@@ -197,6 +209,21 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-testkit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-micrometer</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-shedlock</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-spring-boot-starter</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -595,7 +622,7 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.spring</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -637,6 +664,9 @@
                                 <include>io/fencegate/testkit/*.java</include>
                                 <include>io/fencegate/zookeeper/*.java</include>
                                 <include>io/fencegate/etcd/*.java</include>
+                                <include>io/fencegate/micrometer/*.java</include>
+                                <include>io/fencegate/shedlock/*.java</include>
+                                <include>io/fencegate/spring/*.java</include>
                                 <include>io/fencegate/client/external/*.java</include>
                                 <include>io/fencegate/client/file/*.java</include>
                                 <include>io/fencegate/core/fence/GatewayScope.java</include>

@@ -97,6 +97,42 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- Only for the checks of imports and cycles. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-micrometer</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <!-- Only for the checks of imports and cycles. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-shedlock</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <!-- Only for the checks of imports and cycles. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-spring-boot-starter</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>

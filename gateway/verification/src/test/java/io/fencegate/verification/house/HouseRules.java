@@ -37,6 +37,9 @@ final class HouseRules {
             Map.entry("client", Set.of("core.access", "core.grant", "core.login", "core.registry", "codecs")),
             Map.entry("zookeeper", Set.of("core.grant", "client")),
             Map.entry("etcd", Set.of("core.grant", "client")),
+            Map.entry("micrometer", Set.of("core.grant", "client")),
+            Map.entry("shedlock", Set.of("core.grant", "client")),
+            Map.entry("spring", Set.of("core.grant", "client", "micrometer", "shedlock", "testkit")),
             Map.entry(
                     "proxy",
                     Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "client")),

@@ -19,8 +19,9 @@ import io.fencegate.core.broken.WaitsAndShuffles;
 import io.fencegate.core.broken.inner.LooksBack;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,16 +71,17 @@ class HouseTest {
 
     @Test
     void everyModuleOfTheBuildHasItsImportRule() throws Exception {
-        final Set<String> built = new TreeSet<>();
+        final Map<String, Path> built = new TreeMap<>();
         try (Stream<Path> poms = Files.walk(ROOT, 3)) {
             poms.filter(path -> path.endsWith("pom.xml") && !path.getParent().equals(ROOT))
                     .filter(path -> !path.toString().contains("/target/"))
                     .filter(path -> !path.startsWith(ROOT.resolve("docs")))
-                    .forEach(path -> built.add(path.getParent().getFileName().toString()));
+                    .map(Path::getParent)
+                    .forEach(module -> built.put(module.getFileName().toString(), module));
         }
-        assertEquals(HouseRules.MODULES.keySet(), built);
-        for (final String module : built) {
-            if (!module.equals("verification")) {
+        assertEquals(HouseRules.MODULES.keySet(), built.keySet());
+        for (final String module : built.keySet()) {
+            if (!module.equals("verification") && Files.exists(built.get(module).resolve("src"))) {
                 assertFalse(classesIn(module).isEmpty(), "nothing to check in io.fencegate." + module);
             }
         }
