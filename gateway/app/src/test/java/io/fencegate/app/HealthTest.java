@@ -79,6 +79,11 @@ class HealthTest {
 
             for (final String event : List.of(
                     "role=LEADER",
+                    "{\"role\":\"LEADER\"}",
+                    "{\"journalId\":\"",
+                    "{\"resource\":\"orders\",\"revokedToken\":1,",
+                    "{\"verdict\":\"STALE_TOKEN\",\"resource\":\"orders\",",
+                    "\"tls\":false",
                     "gateway started",
                     "revoked a lease: resource=orders",
                     "refused a request: verdict=STALE_TOKEN resource=orders",
@@ -89,8 +94,9 @@ class HealthTest {
             assertTrue(
                     up.err()
                             .lines()
-                            .allMatch(line -> line.matches(
-                                    "\\{\"time\":\"[-\\d]+T[:.\\d]+Z\",\"level\":\"[A-Z]+\",\"message\":\".*\"}")),
+                            .allMatch(
+                                    line -> line.matches(
+                                            "\\{\"time\":\"[-\\d]+T[:.\\d]+Z\",\"level\":\"[A-Z]+\",\"message\":\".*\",\"fields\":\\{.*}}")),
                     up.err());
             assertEquals(
                     "driver GONE\ngateway GONE\nproxy node0 GONE\nsequencer node0 GONE\n",

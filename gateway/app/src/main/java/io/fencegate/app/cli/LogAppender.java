@@ -3,6 +3,7 @@ package io.fencegate.app.cli;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import java.util.function.Supplier;
 import org.slf4j.event.Level;
 
 /** Passes the libraries' messages to the {@link ServerLog}. Without one, only warnings and errors are shown. */
@@ -16,10 +17,12 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
         final String message = (event.getFormattedMessage()
                         + (cause == null ? "" : " " + cause.getClassName() + ": " + cause.getMessage()))
                 .replaceAll("\\R\\s*", " ");
+        final Supplier<JsonObject> fields =
+                () -> LogFields.of(String.valueOf(event.getMessage()), event.getArgumentArray());
         if (level.toInt() < Level.WARN.toInt()) {
-            ServerLog.writeLater(level, message);
+            ServerLog.writeLater(level, message, fields);
         } else if (ServerLog.isOpen()) {
-            ServerLog.write(level, message);
+            ServerLog.write(level, message, fields);
         } else {
             final String logger = event.getLoggerName();
             ServerLog.write(level, level + " " + logger.substring(logger.lastIndexOf('.') + 1) + " " + message);

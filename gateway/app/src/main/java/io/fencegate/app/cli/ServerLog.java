@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.function.Supplier;
 import org.slf4j.event.Level;
 
 /**
@@ -42,22 +43,38 @@ public final class ServerLog implements AutoCloseable {
 
     /** Writes a message now, which may block. It is a log line if the open log has the stream {@code err}. */
     static void write(final PrintStream err, final Level level, final String message) {
+        write(err, level, message, fieldsOf(message));
+    }
+
+    private static void write(
+            final PrintStream err, final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
-        err.println(log != null && log.err == err ? log.line(level, message) : PREFIX + NameText.printable(message));
+        err.println(
+                log != null && log.err == err
+                        ? log.line(level, message, fields)
+                        : PREFIX + NameText.printable(message));
         err.flush();
     }
 
     /** Writes a message now, to the open log or else to the process's standard error. */
     public static void write(final Level level, final String message) {
+        write(level, message, fieldsOf(message));
+    }
+
+    static void write(final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
-        write(log == null ? System.err : log.err, level, message);
+        write(log == null ? System.err : log.err, level, message, fields);
     }
 
     /** Logs without blocking, with the time of the call. Does nothing if no log is open. */
     public static void writeLater(final Level level, final String message) {
+        writeLater(level, message, fieldsOf(message));
+    }
+
+    static void writeLater(final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
         if (log != null) {
-            final String line = log.line(level, message);
+            final String line = log.line(level, message, fields);
             AsyncOutput.submit(() -> log.err.println(line));
         }
     }
@@ -74,7 +91,11 @@ public final class ServerLog implements AutoCloseable {
         }
     }
 
-    private String line(final Level level, final String text) {
+    private static Supplier<JsonObject> fieldsOf(final String message) {
+        return () -> LogFields.of(String.valueOf(message), null);
+    }
+
+    private String line(final Level level, final String text, final Supplier<JsonObject> fields) {
         final String message = NameText.printable(text);
         final String time = TIME.format(Instant.now());
         if (format == LogFormat.JSON) {
@@ -82,6 +103,7 @@ public final class ServerLog implements AutoCloseable {
                     .put("time", time)
                     .put("level", level.name())
                     .put("message", message)
+                    .put("fields", fields.get())
                     .toString();
         }
         // A name or label must not end the line or control a terminal.
