@@ -68,6 +68,24 @@ class BackupTest {
         assertEquals(0, audit.exitCode(), audit.err());
     }
 
+    @Test
+    void aDirectoryOfBackupsIsReadAsItsNewestAndADamagedOneIsRefused() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        assertEquals(0, backUp().exitCode());
+        Files.createDirectory(backups.resolve("incomplete"));
+        final String out = "--out=" + backups.resolveSibling("timeline.svg");
+
+        final InProcess drawn = InProcess.run("timeline", backups.toString(), out);
+        assertEquals(InProcess.run("timeline", journal.toString(), out).out(), drawn.out(), drawn.err());
+        assertTrue(drawn.err().contains("only the newest backup: backup=" + backups.resolve("backup-000002")));
+        assertEquals(
+                InProcess.run("audit", journal.toString()).out(),
+                InProcess.run("audit", backups.toString()).out());
+
+        Files.writeString(backups.resolve("backup-000002/manifest"), "fencegate-backup 1");
+        assertEquals(4, InProcess.run("timeline", backups.toString(), out).exitCode());
+    }
+
     private InProcess backUp(final String... options) {
         return InProcess.run(
                 Stream.concat(Stream.of("backup", journal.toString(), backups.toString()), Stream.of(options))

@@ -8,7 +8,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.journal.JournalChoice;
+import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
@@ -33,16 +33,17 @@ import picocli.CommandLine.Parameters;
         name = "timeline",
         description = {
             "Draw who held which fence, and who was refused.",
-            "Draws one lane for each holder, with tenures as bars, and accepted and refused writes as marks. An HTML file has"
-                    + " zoom, a resource filter and details on hover, and loads nothing. The gateway may be running."
+            "Draws one lane for each holder, with tenures as bars, and accepted and refused writes as marks. An HTML"
+                    + " file has zoom, a resource filter and details on hover, and loads nothing. The gateway may be"
+                    + " running."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate timeline ~/.local/state/fencegate --since yesterday --out incident.html",
             "",
-            "Exit codes: 0 success; 1 retention removed records meanwhile; 2 invalid usage, no journal, nothing to draw,"
-                    + " or FILE cannot be written; 4 the journal is damaged."
+            "Exit codes: 0 success; 1 retention removed records meanwhile; 2 invalid usage, no journal, nothing to"
+                    + " draw, or FILE cannot be written; 4 the journal is damaged."
         })
 public final class TimelineCommand implements Callable<Integer> {
     private static final int POLL_LIMIT = 4096;
@@ -55,7 +56,11 @@ public final class TimelineCommand implements Callable<Integer> {
     @Mixin
     private TimeOptions times;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
+    @Parameters(
+            paramLabel = "DIR",
+            description =
+                    "Journal directory, the data directory that contains it, a backup, or a directory of backups for"
+                            + " the newest.")
     private Path directory;
 
     @Option(
@@ -84,7 +89,7 @@ public final class TimelineCommand implements Callable<Integer> {
         }
         times.parse();
         final Timeline timeline = isSvg ? SvgTimeline.newTimeline() : HtmlTimeline.newTimeline();
-        read(JournalChoice.longest(directory, terminal), timeline);
+        read(BackupChoice.journalOf(directory, terminal), timeline);
         final int holders = timeline.usedLanes().size();
         if (holders == 0) {
             throw new CommandException(
@@ -129,6 +134,9 @@ public final class TimelineCommand implements Callable<Integer> {
     private void read(final Path journal, final Positions positions, final Timeline timeline) {
         final Replay replay = Replay.of(journal).positions(positions.first(), positions.last());
         try (JournalReader reader = (resource == null ? replay : replay.resource(resource)).open()) {
+            if (positions.first() < reader.positionFirst()) {
+                terminal.printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
+            }
             final TimelineBuilder builder = new TimelineBuilder(timeline, reader, times, journal);
             int polled;
             do {
