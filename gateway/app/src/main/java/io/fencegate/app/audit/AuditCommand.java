@@ -7,7 +7,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.journal.JournalChoice;
+import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
@@ -64,7 +64,11 @@ public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
+    @Parameters(
+            paramLabel = "DIR",
+            description =
+                    "Journal directory, the data directory that contains it, a backup, or a directory of backups for"
+                            + " the newest.")
     private Path directory;
 
     @Option(
@@ -124,6 +128,11 @@ public final class AuditCommand implements Callable<Integer> {
             description = "Output format: table (default), json or csv. --json is the same as --format json.")
     private RowFormat format;
 
+    @Option(
+            names = "--wide",
+            description = "Print every column in full on a terminal too. By default the table is fitted to its width.")
+    private boolean wide;
+
     public AuditCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -151,7 +160,7 @@ public final class AuditCommand implements Callable<Integer> {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final Path journal = JournalChoice.longest(directory, terminal);
+        final Path journal = BackupChoice.journalOf(directory, terminal);
         try {
             if (against != null) {
                 return compare(journal).code();
@@ -181,7 +190,7 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void printRows(final Path journal) {
-        final RowPrinter rows = new RowPrinter(terminal, format);
+        final RowPrinter rows = new RowPrinter(terminal, format, wide);
         final Optional<Positions> positions = times.positions(journal)
                 .filter(found -> found.first() <= last() && found.last() >= from)
                 .map(found -> new Positions(Math.max(from, found.first()), Math.min(last(), found.last())));

@@ -1,6 +1,7 @@
 package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.cli.TerminalWidth;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -23,15 +24,22 @@ final class RowPrinter {
     private final RecordIdentities identities = new RecordIdentities();
     private final Terminal terminal;
     private final RowFormat format;
+    private final boolean isOnScreen;
+
+    /** Null unless the table is fitted to a terminal. */
+    private final FittedTable fitted;
+
     private long second = Long.MIN_VALUE;
     private String secondText;
     private EarlierFences earlier;
     private boolean isEmpty = true;
 
-    RowPrinter(final Terminal terminal, final RowFormat format) {
+    RowPrinter(final Terminal terminal, final RowFormat format, final boolean isWide) {
         this.terminal = terminal;
         this.format = format;
-        rows.append(format.header());
+        isOnScreen = format == RowFormat.TABLE && terminal.screen().outIsTerminal();
+        fitted = isOnScreen && !isWide ? new FittedTable(TerminalWidth.of(terminal.environment())) : null;
+        rows.append(fitted == null ? format.header() : "");
     }
 
     /**
@@ -74,9 +82,11 @@ final class RowPrinter {
         cell(Column.BATCH_INDEX, isInBatch ? Integer.toString(record.batchIndex()) : "");
         cell(Column.BATCH_COUNT, isInBatch ? Integer.toString(record.batchCount()) : "");
         cell(Column.CHUNK, chunk(record.flags()));
-        format.end(rows);
         isEmpty = false;
-        if (rows.length() >= ROWS_LENGTH) {
+        if (fitted == null) {
+            format.end(rows);
+        }
+        if (fitted == null ? rows.length() >= ROWS_LENGTH : fitted.endRow()) {
             flush();
         }
     }
@@ -131,11 +141,19 @@ final class RowPrinter {
     }
 
     private void cell(final Column column, final String text) {
-        format.cell(rows, column, text);
+        final String shown = isOnScreen ? CellText.escape(text) : text;
+        if (fitted == null) {
+            format.cell(rows, column, shown);
+        } else {
+            fitted.cell(column, shown);
+        }
     }
 
     /** Prints the buffered rows. */
     void flush() {
+        if (fitted != null) {
+            fitted.drainTo(rows);
+        }
         terminal.out().print(rows);
         rows.setLength(0);
         // Throws if the output is closed, so that the rest of a long journal is not read for nothing.

@@ -1,5 +1,6 @@
 package io.fencegate.app.cli;
 
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,18 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
             final String target = Files.readSymbolicLink(link).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (final IOException | UnsupportedOperationException ignored) {
-            return System.console() != null;
+            return hasConsole();
+        }
+    }
+
+    /** From JDK 22, a console may exist without a terminal. */
+    private static boolean hasConsole() {
+        final Console console = System.console();
+        try {
+            return console != null
+                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (final ReflectiveOperationException before22) {
+            return true;
         }
     }
 }
