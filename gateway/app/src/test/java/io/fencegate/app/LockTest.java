@@ -77,17 +77,17 @@ class LockTest {
     void aProgramGetsTheArgumentsAndEnvironmentOfTheLaunchersCaller(final String lastByte) throws Exception {
         final Path work = Files.createTempDirectory(directory, "caller");
         final String script = """
-                word=$(printf "caf$1"); launcher=$2; system=$3
-                ln -s "$(command -v cat)" "$word"
-                run() {
-                    env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" FENCEGATE_CACHE= LC_ALL=C version=mine a.b=c EMPTY= \\
-                        "WORD=$word" "$word=1" JDK_JAVA_OPTIONS=-Da=b LONG="$(printf %0120000d 0)" "$@" \\
-                        "./$word" /proc/self/environ /proc/self/cmdline "" @missing "$word.txt" 'a  b' -- --ttl 2>>err |
-                        tr '\\0' '\\n' | grep -av '^FENCEGATE_T' | LC_ALL=C sort
-                }
-                run >alone
-                run "$launcher" lock bytes --dir "$system" -- >locked
-                """;
+            word=$(printf "caf$1"); launcher=$2; system=$3
+            ln -s "$(command -v cat)" "$word"
+            run() {
+                env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" FENCEGATE_CACHE= LC_ALL=C version=mine a.b=c EMPTY= \\
+                    "WORD=$word" "$word=1" JDK_JAVA_OPTIONS=-Da=b LONG="$(printf %0120000d 0)" "$@" \\
+                    "./$word" /proc/self/environ /proc/self/cmdline "" @missing "$word.txt" 'a  b' -- --ttl 2>>err |
+                    tr '\\0' '\\n' | grep -av '^FENCEGATE_T' | LC_ALL=C sort
+            }
+            run >alone
+            run "$launcher" lock bytes --dir "$system" -- >locked
+            """;
         final ProcessBuilder caller = new ProcessBuilder(
                         "sh", "-c", script, "sh", lastByte, launcherIn(work).toString(), system.toString())
                 .directory(work.toFile());
@@ -124,6 +124,35 @@ class LockTest {
         try (Spawned lock = lock("kept", "2s", "sleep 6.5; kill -9 $$")) {
             assertEquals(128 + 9, lock.awaitExit(), lock.err());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMinimumHoldOutlivesAFailureOrASignalAndOthersSkipTheTick(final boolean isSignalled) throws Exception {
+        final String name = "tick-" + isSignalled;
+        try (Spawned first = lock(name, "30s", isSignalled ? PATIENT : "echo up; exit 7", "--hold-at-least", "1h")) {
+            assertEquals("up", first.line(), first.err());
+            if (isSignalled) {
+                first.signal("TERM");
+            }
+            assertEquals(isSignalled ? 143 : 7, first.awaitExit(), first.err());
+        }
+        final String leases = call("leases", name, "--json").out();
+        assertTrue(leases.matches("(?s).*\"remainingMs\":3\\d{6}\\b.*"), leases);
+        try (Spawned late = lock(name, "30s", "echo ran", "--skip-if-held")) {
+            assertEquals(0, late.awaitExit(), late.err());
+            assertNull(late.line());
+            assertEquals("", late.err());
+        }
+    }
+
+    @Test
+    void aMinimumHoldBelowTheTtlEndsWithARelease() throws Exception {
+        try (Spawned lock = lock("brief", "1h", "echo ran", "--hold-at-least", "3s", "--skip-if-held")) {
+            assertEquals("ran", lock.line(), lock.err());
+            assertEquals(0, lock.awaitExit(), lock.err());
+        }
+        assertEquals(0, call("acquire", "brief", "--wait", "0s").exitCode());
     }
 
     @Test

@@ -6,11 +6,14 @@ import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
+import io.fencegate.core.grant.LeaseVerdict;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Option;
@@ -27,6 +30,10 @@ abstract class LeasingCommand extends ClientCommand {
 
     private static final String TTL_DEFAULT = "30s";
 
+    private static final String WAIT_DEFAULT = "10s";
+
+    private static final Set<LeaseVerdict> HELD = Set.of(LeaseVerdict.DENIED, LeaseVerdict.WAIT_TIMED_OUT);
+
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the resource: UTF-8, 1 to 128 bytes.")
     private String name;
 
@@ -39,9 +46,8 @@ abstract class LeasingCommand extends ClientCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            defaultValue = "10s",
             description = "How long to wait if another client holds the lease, up to 24h; 0s fails immediately."
-                    + " Default: ${DEFAULT-VALUE}.")
+                    + " Default: " + WAIT_DEFAULT + ".")
     private String wait;
 
     private Duration timeToLive;
@@ -56,7 +62,7 @@ abstract class LeasingCommand extends ClientCommand {
         requireName(name);
         ttl = ttl != null ? ttl : ttlOfUrl().orElse(TTL_DEFAULT);
         timeToLive = Durations.read("--ttl", ttl, 50);
-        waitTime = Durations.read("--wait", wait, 0);
+        waitTime = Durations.read("--wait", wait != null ? wait : skipsIfHeld() ? "0s" : WAIT_DEFAULT, 0);
     }
 
     @Override
@@ -67,6 +73,11 @@ abstract class LeasingCommand extends ClientCommand {
             lease = acquire(client, signals);
         } catch (final WaitCancelledException cancelled) {
             return endedBySignal(signals);
+        } catch (final LeaseRefusedException refused) {
+            if (skipsIfHeld() && HELD.contains(refused.verdict())) {
+                return 0;
+            }
+            throw refused;
         } catch (final NotReachableException failure) {
             if (signals.hasSignal()) {
                 return endedBySignal(signals);
@@ -95,6 +106,11 @@ abstract class LeasingCommand extends ClientCommand {
         terminal()
                 .printNotice(
                         "could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
+    }
+
+    /** Returns whether the command does nothing, and succeeds, if another client holds the lease. */
+    boolean skipsIfHeld() {
+        return false;
     }
 
     /** Runs the rest of the command with the granted lease, and returns the exit code. */

@@ -39,10 +39,10 @@ import picocli.CommandLine.Parameters;
             "Run a program while holding a lease.",
             "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
-            "CMD inherits the standard streams but no other open files."
-                    + " It gets the caller's environment, plus FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default."
-                    + " If the lease is lost, or cannot be confirmed for a full time to live, CMD and its"
-                    + " descendants get SIGTERM, then SIGKILL after --grace.",
+            "CMD inherits the standard streams but no other open files. It gets the caller's environment, plus"
+                + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. If the lease is lost, or cannot"
+                + " be confirmed for a full time to live, CMD and its descendants get SIGTERM, then SIGKILL after"
+                + " --grace.",
             "",
             "SIGTERM, SIGINT and SIGHUP are forwarded to CMD."
                     + " At a terminal, Ctrl-C reaches CMD directly and SIGINT is not forwarded;"
@@ -83,6 +83,22 @@ public final class LockCommand extends LeasingCommand {
                     "Time between SIGTERM and SIGKILL for CMD and its descendants. Default:" + " ${DEFAULT-VALUE}.")
     private String grace;
 
+    @Option(
+            names = "--hold-at-least",
+            paramLabel = "TIME",
+            defaultValue = "0s",
+            description = "Keep the lease for this long from its grant, up to 24h, even if CMD exits or fails earlier."
+                    + " If --ttl would outlast that time, this command waits for it before it exits."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private String holdAtLeast;
+
+    @Option(
+            names = "--skip-if-held",
+            description = "If another client holds the lease, print nothing and exit with 0 without running CMD."
+                    + " Changes the default of --wait to 0s.")
+    private boolean skipIfHeld;
+
+    private MinimumHold minimum;
     private Duration graceTime;
     private UserCommand program;
 
@@ -97,6 +113,7 @@ public final class LockCommand extends LeasingCommand {
     protected void prepare() {
         super.prepare();
         graceTime = Durations.read("--grace", grace, 0);
+        minimum = new MinimumHold(Durations.read("--hold-at-least", holdAtLeast, 0), terminal());
         program = UserCommand.of(command);
         program.check("no lease was acquired");
         if (!ProcessCalls.load()) {
@@ -107,12 +124,18 @@ public final class LockCommand extends LeasingCommand {
     }
 
     @Override
+    boolean skipsIfHeld() {
+        return skipIfHeld;
+    }
+
+    @Override
     String nextStep() {
         return "CMD was started";
     }
 
     @Override
     int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
+        minimum.start();
         try (ProcessTree tree = new ProcessTree()) {
             final KeptLease kept = keepOpened(client, lease, signals);
             progress().close();
@@ -256,7 +279,8 @@ public final class LockCommand extends LeasingCommand {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        if (hasEnded && outcome != ProcessTree.Outcome.SURVIVED) {
+        final boolean isHeldOn = hasEnded && minimum.holdOn(client, kept, signals);
+        if (hasEnded && !isHeldOn && outcome != ProcessTree.Outcome.SURVIVED) {
             release(client, kept);
         } else {
             kept.keeper().close();
