@@ -6,11 +6,13 @@ import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.IssuerRecord;
 import io.fencegate.client.external.LockNames;
 import io.fencegate.client.external.LockService;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +59,41 @@ public final class EtcdLocks implements LockService {
      */
     public Issuer issuer() throws IOException, InterruptedException {
         return record().issuer();
+    }
+
+    /**
+     * Returns the grant for a lock that the caller holds through etcd's lock service, under any name. Pass it to
+     * {@code FencegateClient.open} to make fenced writes. The caller keeps the lock and releases it.
+     *
+     * <p>The token is the {@code create_revision} of the lock key plus the issuer's offset, as for this service's own
+     * locks. It is not the revision in the header of the lock response.
+     *
+     * @param resource the resource that the lock protects; all its writers must use the same lock
+     * @param lockKey the caller's own key, from {@code LockResponse.getKey()}
+     * @return the grant
+     * @throws IllegalStateException if the key does not exist, or is waiting for the lock
+     * @throws IOException if etcd cannot be reached, or the issuer's record is malformed
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public Grant grantOf(final String resource, final ByteSequence lockKey) throws IOException, InterruptedException {
+        // Read first: a former holder that read a new offset would get a token above its successor's.
+        final IssuerRecord record = record();
+        final int prefixLength = lockKey.toString(StandardCharsets.ISO_8859_1).lastIndexOf('/') + 1;
+        final GetOption oldest = GetOption.builder()
+                .isPrefix(true)
+                .withSortField(GetOption.SortTarget.CREATE)
+                .withSortOrder(GetOption.SortOrder.ASCEND)
+                .withLimit(1)
+                .build();
+        final List<KeyValue> head = prefixLength == 0
+                ? List.of()
+                : EtcdCall.await(etcd.getKVClient().get(lockKey.substring(0, prefixLength), oldest))
+                        .getKvs();
+        if (head.isEmpty() || !head.get(0).getKey().equals(lockKey)) {
+            throw new IllegalStateException("The key " + lockKey + " does not hold its lock: it is gone, is still"
+                    + " waiting, or is not a lock key. Acquire the lock, and pass your own key.");
+        }
+        return record.grant(resource, head.get(0).getCreateRevision());
     }
 
     @Override

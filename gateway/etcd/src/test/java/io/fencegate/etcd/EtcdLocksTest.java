@@ -1,6 +1,8 @@
 package io.fencegate.etcd;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +15,7 @@ import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
 import io.fencegate.contract.LockServiceContract;
 import io.fencegate.contract.PausedHolder;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import java.io.File;
 import java.io.IOException;
@@ -98,6 +101,70 @@ class EtcdLocksTest extends LockServiceContract {
     static void stopServer() throws InterruptedException {
         if (server != null) {
             server.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void theHolderOfAnEtcdLockWritesWithItsOwnKey() throws Exception {
+        set("/own/issuer", "main+1000");
+        final Client etcd = newClient();
+        final EtcdLocks locks = new EtcdLocks(etcd, "/own");
+        final long lease = etcd.getLeaseClient().grant(600).get().getID();
+        final ByteSequence key = etcd.getLockClient()
+                .lock(bytes("/own/locks/orders"), lease)
+                .get()
+                .getKey();
+        final ByteSequence waiter = bytes("/own/locks/orders/0");
+        etcd.getKVClient().put(waiter, ByteSequence.EMPTY).get();
+        assertThrows(IllegalStateException.class, () -> locks.grantOf("orders", waiter));
+        etcd.getKVClient().delete(waiter).get();
+
+        final Grant grant = locks.grantOf("orders", key);
+        assertEquals(1000 + etcd.getKVClient().get(key).get().getKvs().get(0).getCreateRevision(), grant.token());
+        assertWritesUntilFenced(
+                "/own", grant, () -> etcd.getLeaseClient().revoke(lease).get());
+        assertThrows(IllegalStateException.class, () -> locks.grantOf("orders", key));
+    }
+
+    @Test
+    void theEtcdctlExamplePrintsTheHoldersTokenAfterAWait() throws Exception {
+        set("/cli/issuer", "main+1000");
+        final Client etcd = newClient();
+        final ProcessBuilder builder = new ProcessBuilder(
+                        "etcdctl",
+                        "lock",
+                        "/cli/locks/orders",
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo $ETCD_LOCK_KEY; \"$0\" /cli && exec sleep 600",
+                        example("etcd-token.sh"))
+                .redirectErrorStream(true);
+        builder.environment().put("ETCDCTL_ENDPOINTS", address);
+        final ExternalLock first =
+                newService("/cli").acquire("orders", TTL, false).orElseThrow();
+        final Process holder = builder.start();
+        try {
+            try (first) {
+                assertEventually(
+                        2L,
+                        () -> etcd.getKVClient()
+                                .get(bytes("/cli/locks/"), PREFIX)
+                                .get()
+                                .getCount());
+            }
+            final Grant grant = new EtcdLocks(etcd, "/cli")
+                    .grantOf("orders", bytes(holder.inputReader().readLine()));
+            assertEquals(
+                    "--issuer etcd:main --token " + grant.token(),
+                    holder.inputReader().readLine());
+            assertWritesUntilFenced("/cli", grant, () -> {
+                holder.descendants().forEach(ProcessHandle::destroy);
+                return holder.waitFor();
+            });
+        } finally {
+            holder.descendants().forEach(ProcessHandle::destroy);
+            holder.destroy();
         }
     }
 

@@ -45,6 +45,17 @@ final class ZooKeeperLock implements ExternalLock, Watcher {
         this.path = path;
     }
 
+    /** Returns the zxid that created a lock node, or 0 unless the node is at the head of its queue. */
+    static long zxidOfHolder(final CuratorFramework curator, final String lockNode) throws Exception {
+        final Stat stat = curator.checkExists().forPath(lockNode);
+        if (stat == null || stat.getEphemeralOwner() == 0) {
+            return 0;
+        }
+        final ZKPaths.PathAndNode parts = ZKPaths.getPathAndNode(lockNode);
+        final List<String> queue = LockInternals.getSortedChildren(curator, parts.getPath(), NODE_PREFIX, DRIVER);
+        return queue.indexOf(parts.getNode()) == 0 ? stat.getCzxid() : 0;
+    }
+
     Outcome acquire(final String resource, final IssuerRecord record, final boolean mayWait)
             throws IOException, InterruptedException {
         return CuratorCall.run(path, () -> {

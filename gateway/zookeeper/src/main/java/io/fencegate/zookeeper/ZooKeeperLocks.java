@@ -4,6 +4,7 @@ import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.IssuerRecord;
 import io.fencegate.client.external.LockNames;
 import io.fencegate.client.external.LockService;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,6 +54,32 @@ public final class ZooKeeperLocks implements LockService {
      */
     public Issuer issuer() throws IOException, InterruptedException {
         return record().issuer();
+    }
+
+    /**
+     * Returns the grant for a lock that the caller holds through Curator's {@code InterProcessMutex}, on any path. Pass
+     * it to {@code FencegateClient.open} to make fenced writes. The caller keeps the lock and releases it.
+     *
+     * <p>The token is the {@code czxid} of the lock node plus the issuer's offset, as for this service's own locks.
+     *
+     * @param resource the resource that the lock protects; all its writers must use the same lock
+     * @param lockNode the full path of the caller's own lock node, from the mutex's {@code getLockPath()}
+     * @return the grant
+     * @throws IllegalStateException if the node does not exist, or is waiting for the lock
+     * @throws IOException if ZooKeeper cannot be reached, or the issuer's record is malformed
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public Grant grantOf(final String resource, final String lockNode) throws IOException, InterruptedException {
+        PathUtils.validatePath(
+                Objects.requireNonNull(lockNode, "lockNode is null: this thread does not hold the mutex"));
+        // Read first: a former holder that read a new offset would get a token above its successor's.
+        final IssuerRecord record = record();
+        final long zxid = CuratorCall.run(lockNode, () -> ZooKeeperLock.zxidOfHolder(curator, lockNode));
+        if (zxid == 0) {
+            throw new IllegalStateException("The node " + lockNode + " does not hold its lock: it is gone, is still"
+                    + " waiting, or is not a lock node. Acquire the lock, and pass the path of your own node.");
+        }
+        return record.grant(resource, zxid);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencegateConnection;
@@ -24,6 +25,7 @@ import io.fencegate.testsupport.Signal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -298,6 +300,31 @@ public abstract class LockServiceContract {
             value = actual.call();
         }
         assertEquals(expected, value);
+    }
+
+    /** Checks that a grant for {@code orders} can write until its holder unlocks and a connection takes the lock. */
+    protected final void assertWritesUntilFenced(final String rootPath, final Grant grant, final Callable<?> unlock)
+            throws Exception {
+        final FencedLock lock = connect(rootPath).lock("orders", TTL);
+        try (FencegateClient client = FencegateClient.connect(fencegate.clientConfig());
+                FencedWriter writer = client.open(grant)) {
+            writer.write(bytes("own lock"));
+            assertFalse(lock.tryLock());
+            unlock.call();
+            try (HeldLock held = lock.acquire()) {
+                assertEquals("own lock", text(held));
+                assertEquals(
+                        held.token(),
+                        assertThrows(StaleTokenException.class, () -> writer.write(bytes("late")))
+                                .fenceToken());
+            }
+        }
+    }
+
+    /** Returns the path of a script in the manual. */
+    protected static String example(final String name) {
+        return Path.of(System.getProperty("root.directory"), "docs/examples/external", name)
+                .toString();
     }
 
     private FencedLock lock(final String name) {

@@ -1,16 +1,23 @@
 package io.fencegate.zookeeper;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
 import io.fencegate.contract.LockServiceContract;
 import io.fencegate.contract.PausedHolder;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
+import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
+import java.io.Writer;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +31,12 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, against a ZooKeeper server in this process. */
 class ZooKeeperLocksTest extends LockServiceContract {
@@ -79,6 +88,74 @@ class ZooKeeperLocksTest extends LockServiceContract {
             assertFalse(mutex.acquire(0, TimeUnit.SECONDS));
             assertTrue(held.isHeld());
         }
+    }
+
+    @Test
+    void theHolderOfCuratorsMutexWritesWithItsOwnNode() throws Exception {
+        set("/own/issuer", "main+1000");
+        final CuratorFramework curator = newClient();
+        final ZooKeeperLocks locks = new ZooKeeperLocks(curator, "/own");
+        final var mutex = new InterProcessMutex(curator, "/own/locks/orders") {
+            String node() {
+                return getLockPath();
+            }
+        };
+        mutex.acquire();
+        final String node = mutex.node();
+        final String waiter =
+                curator.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath("/own/locks/orders/lock-");
+        assertThrows(IllegalStateException.class, () -> locks.grantOf("orders", waiter));
+        curator.delete().forPath(waiter);
+
+        final Grant grant = locks.grantOf("orders", node);
+        assertEquals(1000 + curator.checkExists().forPath(node).getCzxid(), grant.token());
+        assertWritesUntilFenced("/own", grant, () -> {
+            mutex.release();
+            return null;
+        });
+        assertThrows(IllegalStateException.class, () -> locks.grantOf("orders", node));
+    }
+
+    @Test
+    void theZkCliExamplePrintsTheHoldersToken(@TempDir final Path tools) throws Exception {
+        set("/cli/issuer", "main+1000");
+        set("/cli/locks/orders", "");
+        final Path zkCli = Files.writeString(
+                tools.resolve("zkCli.sh"),
+                "#!/bin/sh\nexec \"$JAVA\" -XX:TieredStopAtLevel=1 org.apache.zookeeper.ZooKeeperMain \"$@\"\n");
+        assertTrue(zkCli.toFile().setExecutable(true));
+        final Process session = start(tools, zkCli.toString(), "-server", address());
+        try (Writer input = session.outputWriter()) {
+            input.append("create -e -s /cli/locks/orders/lock-\n".repeat(2)).flush();
+            final CuratorFramework curator = newClient();
+            assertEventually(
+                    2, () -> curator.getChildren().forPath("/cli/locks/orders").size());
+            final String node = "/cli/locks/orders/lock-0000000000";
+            final Grant grant = new ZooKeeperLocks(curator, "/cli").grantOf("orders", node);
+
+            final Process holder = start(tools, example("zk-token.sh"), address(), node, "/cli");
+            final Process waiter =
+                    start(tools, example("zk-token.sh"), address(), "/cli/locks/orders/lock-0000000001", "/cli");
+            assertEquals(
+                    List.of("--issuer zookeeper:main --token " + grant.token()),
+                    holder.inputReader().lines().toList());
+            assertEquals(List.of(), waiter.inputReader().lines().toList());
+            assertEquals(1, waiter.waitFor());
+            assertWritesUntilFenced("/cli", grant, () -> {
+                input.append("quit\n").flush();
+                return session.waitFor();
+            });
+        } finally {
+            session.destroyForcibly();
+        }
+    }
+
+    private static Process start(final Path tools, final String... command) throws IOException {
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment()
+                .putAll(Map.of(
+                        "JAVA", Jvm.JAVA, "CLASSPATH", Jvm.CLASS_PATH, "PATH", tools + ":" + System.getenv("PATH")));
+        return builder.start();
     }
 
     @Override
