@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the README's ledger, unchanged, as three processes against the distribution with a replicated gateway. */
+/** Runs the ledger of docs/logs.md, unchanged, as three processes against the distribution with a replicated gateway. */
 class LedgerIT {
     private static final int MEMBERS = 3;
     private static final int PORTS_PER_SERVER = 10;
