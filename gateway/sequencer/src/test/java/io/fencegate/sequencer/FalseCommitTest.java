@@ -1,6 +1,7 @@
 package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ConsensusModule;
@@ -8,18 +9,21 @@ import io.fencegate.sequencer.TestClient.Answer;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestNetwork;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The schedule of Aeron pull request 2147, on a real sequencer: Aeron commits an acquire that only the leader has,
- * because a node of an older term reports a log of that length, and later loses it.
+ * because a node of an older term reports a log of that length, and later loses it. Also the election of a node whose
+ * state has diverged, as a lost entry can cause.
  */
 class FalseCommitTest {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
@@ -91,6 +95,71 @@ class FalseCommitTest {
         cluster.stop(follower);
         assertEquals(bob.token(), describe(5).token());
         assertTrue(cluster.member(leader).isRunning());
+    }
+
+    @Test
+    @Tag("full")
+    void aDivergedLeaderReseedsAndTheHealthyNodesKeepTheirLogs() {
+        final Answer before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
+        assertEquals("Granted", before.kind());
+        cluster.awaitReady();
+        final int oldLeader = cluster.awaitLeader();
+        final int diverged = cluster.runningBut(oldLeader).get(0);
+        final int healthy = cluster.runningBut(oldLeader).get(1);
+        electDiverged(oldLeader, diverged, healthy);
+
+        // One against one decides nothing, although Aeron commits.
+        final List<Answer> received = new ArrayList<>();
+        client.tell(received::add);
+        client.send(client.commands.acquire(BOB, 2, TTL_MS, 0, "undecided"));
+        await(
+                "the undecided acquire",
+                () -> hasDiverged(healthy) || cluster.member(healthy).counters().leases() == 2);
+        assertFalse(hasDiverged(healthy), "the healthy follower stopped");
+
+        cluster.start(oldLeader);
+        await("the reseeding", () -> hasSetAside(diverged));
+        assertTrue(hasDiverged(diverged));
+        assertEquals(List.of(), received);
+
+        client.dropSession();
+        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        assertTrue(after.token() > before.token(), after::toString);
+
+        // The reseeded node now has to confirm, or to lead.
+        cluster.awaitReady();
+        cluster.stop(cluster.awaitLeader(List.of(oldLeader, healthy)));
+        client.dropSession();
+        final Answer last = client.insist(client.commands.acquire(BOB, 4, TTL_MS, 0, "last"), 4);
+        assertTrue(last.token() > after.token(), last::toString);
+        assertEquals(
+                before.token(),
+                client.insist(client.commands.describe(ANN, 5, "before"), 5).token());
+        for (final int node : List.of(oldLeader, healthy)) {
+            assertFalse(hasDiverged(node) || hasSetAside(node), "member " + node);
+        }
+    }
+
+    /** Gives a follower another state and the longer log, and stops the leader. */
+    private void electDiverged(final int leader, final int diverged, final int healthy) {
+        network.drop(cluster.aeronDirectory(healthy), LOG_STREAM);
+        describe(100);
+        final long end = cluster.member(leader).counters().positionApplied();
+        await("the longer log", () -> cluster.member(diverged).counters().positionApplied() >= end);
+        cluster.skewLogTime(diverged);
+        cluster.stop(leader);
+        network.keepDropping(LOG_STREAM);
+        network.heal();
+        client.dropSession();
+        assertEquals(diverged, cluster.awaitLeader());
+    }
+
+    private boolean hasDiverged(final int node) {
+        return cluster.hasNotice("member " + node + " has applied other log entries");
+    }
+
+    private boolean hasSetAside(final int node) {
+        return Files.exists(cluster.directory(node).resolve("raft-aside"));
     }
 
     private int stopLeaderWithAnUnreplicatedTail() {

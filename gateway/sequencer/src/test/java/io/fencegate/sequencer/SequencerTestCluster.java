@@ -9,8 +9,10 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterCounters;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -19,6 +21,7 @@ import io.fencegate.testsupport.TestCluster;
 import io.fencegate.testsupport.TestNetwork;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -190,6 +193,23 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
             final long position = member(awaitLeader()).counters().positionApplied();
             return running().allMatch(node -> node.counters().positionApplied() >= position);
         });
+    }
+
+    /** Moves an idle node's log time ahead, as an entry would that only this node has applied. */
+    void skewLogTime(final int memberId) {
+        final SequencerRepairs runs = field(member(memberId), "runs", SequencerRepairs.class);
+        final LogClock clock = field(field(runs.latest(), "service", SequencerService.class), "clock", LogClock.class);
+        clock.restore(clock.leadershipTermId(), clock.timestampMs(), clock.logTimeMs() + LogClock.STEP_MAX_MS);
+    }
+
+    private static <T> T field(final Object owner, final String name, final Class<T> type) {
+        try {
+            final Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return type.cast(field.get(owner));
+        } catch (final ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Takes a snapshot on all nodes, by the tool that an operator uses. */
