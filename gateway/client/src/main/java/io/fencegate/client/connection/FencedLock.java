@@ -38,10 +38,28 @@ public final class FencedLock implements Lock {
     private final LockRequest request;
 
     FencedLock(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
+        this(locks, queries, new LockRequest(name, ttl, true));
+    }
+
+    private FencedLock(final LockTable locks, final Queries queries, final LockRequest request) {
         this.locks = locks;
         this.queries = queries;
-        this.name = name;
-        this.request = new LockRequest(name, ttl, true);
+        this.name = request.name();
+        this.request = request;
+    }
+
+    /**
+     * Returns a lock that stays taken for a minimum time from each grant, as {@link FencedMutex#withMinimumHold}
+     * describes. A reentrant acquire is not a grant, and does not change the minimum.
+     *
+     * @param minimum 0 to 24 h; it may exceed the TTL
+     * @return a new object for the same lock, with the callbacks and options that this one has now
+     * @throws IllegalArgumentException if the minimum is out of range
+     * @throws UnsupportedOperationException if the connection uses an external lock service
+     */
+    public FencedLock withMinimumHold(final Duration minimum) {
+        locks.checkSequencer("A minimum hold time");
+        return new FencedLock(locks, queries, request.withMinimumHold(minimum));
     }
 
     /**

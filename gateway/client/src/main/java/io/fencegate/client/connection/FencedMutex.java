@@ -26,9 +26,43 @@ public final class FencedMutex {
     private final LockRequest request;
 
     FencedMutex(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
+        this(locks, queries, new LockRequest(name, ttl, false).throwOnOutage());
+    }
+
+    private FencedMutex(final LockTable locks, final Queries queries, final LockRequest request) {
         this.locks = locks;
         this.queries = queries;
-        this.request = new LockRequest(name, ttl, false).throwOnOutage();
+        this.request = request;
+    }
+
+    /**
+     * Returns a mutex that stays taken for a minimum time from each grant, so that a job that several hosts start at
+     * slightly different times runs once. Closing the {@link HeldLock} earlier ends its writes and returns; the
+     * connection releases the lease when the minimum has passed. Until then nobody gets the lock, not even this connection.
+     *
+     * <p>A crash, a closed connection or a sequencer failover never shortens the minimum. If the connection cannot release
+     * the lease, it expires after the minimum or one TTL after its last renewal, whichever is later.
+     *
+     * @param minimum 0 to 24 h; it may exceed the TTL
+     * @return a new object for the same lock; this one is unchanged
+     * @throws IllegalArgumentException if the minimum is out of range
+     * @throws UnsupportedOperationException if the connection uses an external lock service
+     */
+    public FencedMutex withMinimumHold(final Duration minimum) {
+        locks.checkSequencer("A minimum hold time");
+        return new FencedMutex(locks, queries, request.withMinimumHold(minimum));
+    }
+
+    /**
+     * Returns a mutex whose leases are not renewed. The lock is lost when the TTL has passed, unless
+     * {@link HeldLock#extend} was called. From then on it excludes nobody, even if its handle is still open.
+     *
+     * @return a new object for the same lock; this one is unchanged
+     * @throws UnsupportedOperationException if the connection uses an external lock service
+     */
+    public FencedMutex withoutRenewal() {
+        locks.checkSequencer("A lease without renewal");
+        return new FencedMutex(locks, queries, request.withoutRenewal());
     }
 
     /**

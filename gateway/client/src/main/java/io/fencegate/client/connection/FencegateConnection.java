@@ -339,7 +339,7 @@ public final class FencegateConnection implements AutoCloseable {
         return locks.size();
     }
 
-    private static void checkTtl(final Duration ttl) {
+    static void checkTtl(final Duration ttl) {
         if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
             throw new IllegalArgumentException("The TTL must be from 50 ms to 24 h: ttl=" + ttl);
         }

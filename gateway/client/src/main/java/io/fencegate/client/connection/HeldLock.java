@@ -3,6 +3,7 @@ package io.fencegate.client.connection;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.engine.Holds;
+import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.LockWriter;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
@@ -11,6 +12,7 @@ import io.fencegate.client.session.writer.Batch;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import java.lang.ref.Reference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,6 +77,31 @@ public final class HeldLock implements AutoCloseable {
     public HeldLock onLost(final Consumer<? super LockLostException> listener) {
         tenure.onLost(Objects.requireNonNull(listener, "listener"));
         return this;
+    }
+
+    /**
+     * Extends a lease {@linkplain FencedMutex#withoutRenewal() without renewal}, and waits for the sequencer to confirm
+     * that. It never shortens the lease, and the token stays the same.
+     *
+     * @param ttl how long the lease lasts from now, 50 ms to 24 h
+     * @throws LockLostException if the lease has expired or was revoked
+     * @throws io.fencegate.client.error.NotReachableException on a timeout; the lock is held until its earlier end
+     * @throws IllegalStateException if the lock is released, or is renewed in the background
+     * @throws IllegalArgumentException if the TTL is out of range
+     */
+    public void extend(final Duration ttl) {
+        FencegateConnection.checkTtl(ttl);
+        tenure.extend(ttl);
+    }
+
+    /**
+     * Raises the {@linkplain FencedMutex#withMinimumHold minimum hold time} of a lease without renewal. If the lease
+     * would expire earlier, it is extended first. It throws what {@link #extend} throws.
+     *
+     * @param minimum how long the lock stays taken from now, 0 to 24 h
+     */
+    public void holdAtLeast(final Duration minimum) {
+        tenure.holdAtLeast(LockRequest.checkMinimumHold(minimum));
     }
 
     /**
@@ -243,7 +270,8 @@ public final class HeldLock implements AutoCloseable {
 
     /**
      * Gives up this hold. The last hold waits for pending writes and releases the lease; if the sequencer does not
-     * respond in time, the release continues in the background. It does not throw, and a second call does nothing.
+     * respond in time, the release continues in the background. So does a release before the end of a minimum hold time.
+     * It does not throw, and a second call does nothing.
      */
     @Override
     public void close() {

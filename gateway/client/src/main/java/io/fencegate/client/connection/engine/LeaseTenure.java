@@ -13,14 +13,22 @@ import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A {@link Tenure} whose lock is a lease from the sequencer, which it acquires and keeps with a {@link LeaseMachine}.
+ *
+ * <p>The sequencer cannot shorten a lease. So a minimum hold time is a first TTL that covers it, and a delayed release.
  */
 final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TTL_MIN_MS = 50;
+
+    /** A closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */
+    private static final long CLOSE_WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The steps of a tenure, in their usual order. */
     private enum Step {
@@ -43,6 +51,17 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private Grant granted;
     private FencedException fenced;
     private long resumeNs;
+    private long minimumEndNs;
+    private boolean hasMinimum;
+
+    /** Whether the lease was delivered without renewal, and so is confirmed until {@link #expiryNs}. */
+    private boolean isPlain;
+
+    private long expiryNs;
+
+    /** Completes when the extension in flight has ended, with whether it was confirmed. Null if there is none. */
+    private CompletableFuture<Boolean> extension;
+
     private boolean isPaused;
     private boolean isQueueing;
     private boolean isRenewalOverdue;
@@ -65,7 +84,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
                 case ACQUIRING -> pollAcquire(nowNs);
                 case OPENING -> pollOpen(nowNs);
                 case HEALING -> pollHeal(nowNs);
-                case HELD -> isOver() ? Step.RELEASE : step;
+                case HELD -> pollHeld(nowNs);
                 case RELEASE -> startRelease(nowNs);
                 case RELEASING -> lease.isBusy() ? step : onReleaseEnded(nowNs);
                 case FINISH, DONE -> finish();
@@ -90,7 +109,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return step;
         }
         isQueueing = !waiter.isDone() && waiter.mayWait;
-        lease().acquire(waiter.request.ttl().toMillis(), isQueueing ? QUEUE_WAIT_MS : 0, nowNs);
+        lease().acquire(waiter.request.firstTtlMs(), isQueueing ? QUEUE_WAIT_MS : 0, nowNs);
         return Step.ACQUIRING;
     }
 
@@ -146,8 +165,16 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         if (waiter.isDone()) {
             return Step.RELEASE;
         }
-        isRenewalOverdue = nowNs - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
-        lease.keep(nowNs);
+        final LockRequest request = waiter.request;
+        // A grant from the queue whose first renewal failed may not cover the minimum yet.
+        final boolean isShort = request.minimumHoldNs() > 0 && lease.response().mustRenew();
+        final long ttlMs = isShort || request.minimumHoldNs() == 0
+                ? granted.ttlMs()
+                : request.ttl().toMillis();
+        final long confirmedNs = TimeUnit.MILLISECONDS.toNanos(Math.min(ttlMs, lease.remainingMs()));
+        isRenewalOverdue = isShort || nowNs - lease.firstSentNs() > confirmedNs / 2;
+        minimumEndNs = nowNs + request.minimumHoldNs();
+        lease.keep(ttlMs, nowNs);
         open(granted, nowNs);
         return Step.OPENING;
     }
@@ -168,13 +195,81 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return Step.RELEASE;
         }
         if (!isRenewalOverdue && tryDeliver()) {
-            return Step.HELD;
+            return onDelivered();
         }
         if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {
             waiter.completeExceptionally(loop.timedOut(awaitedServer(), slot.name()));
             return Step.RELEASE;
         }
         return step;
+    }
+
+    private Step onDelivered() {
+        hasMinimum = holdCount() > 0 && waiter.request.minimumHoldNs() > 0;
+        if (!waiter.request.isRenewed()) {
+            isPlain = true;
+            expiryNs = lease.confirmedUntilNs();
+            lease.stop();
+        }
+        return Step.HELD;
+    }
+
+    private Step pollHeld(final long nowNs) {
+        if (isPlain && slot.hasPassed(expiryNs, nowNs)) {
+            onUnconfirmed();
+        }
+        return isOver() ? Step.RELEASE : step;
+    }
+
+    @Override
+    public synchronized void extend(final Duration ttl) {
+        final CompletableFuture<Boolean> result = new CompletableFuture<>();
+        loop.update(() -> {
+            checkExtensible();
+            final long nowNs = System.nanoTime();
+            lease.extend(Math.max(TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())), TimeUnit.NANOSECONDS.toMillis(expiryNs - nowNs), nowNs);
+            extension = result;
+            wake();
+        });
+        if (!Futures.await(result, loop.timeoutNs())) {
+            loop.update(this::stopRenewing);
+        }
+        checkHeld();
+        if (!result.getNow(false)) {
+            throw loop.timedOut("sequencer", slot.name());
+        }
+    }
+
+    @Override
+    public void holdAtLeast(final Duration minimum) {
+        final long endNs = System.nanoTime() + minimum.toNanos();
+        final boolean isCovered = loop.locked(() -> {
+            checkExtensible();
+            return expiryNs - endNs >= 0;
+        });
+        if (!isCovered) {
+            extend(minimum);
+        }
+        loop.update(() -> {
+            checkHeld();
+            minimumEndNs += Math.max(0, endNs - minimumEndNs);
+            hasMinimum = true;
+        });
+    }
+
+    private void checkExtensible() {
+        if (waiter.request.isRenewed()) {
+            throw notExtensible();
+        }
+        checkHeld();
+    }
+
+    private void endExtension(final boolean isConfirmed) {
+        if (extension != null) {
+            extension.complete(isConfirmed);
+            extension = null;
+            wake();
+        }
     }
 
     /** A rebuilt sequencer issues tokens below the gateway's fence until it is shown the gateway's proof. */
@@ -208,6 +303,10 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     private Step startRelease(final long nowNs) {
         dispose();
+        if (hasMinimum && !slot.hasPassed(minimumEndNs, nowNs)) {
+            onReleased();
+            return loop.isClosed() && minimumEndNs - nowNs > CLOSE_WAIT_MAX_NS ? Step.FINISH : step;
+        }
         if (loop.isReconnecting()) {
             return step;
         }
@@ -223,7 +322,12 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         // A lease that may not be released has to expire before the next tenure can get a new token.
         return isTransient(failure)
                 ? Step.RELEASE
-                : after(waiter.request.ttl().toNanos() + 2 * RETRY_NS, nowNs, Step.FINISH);
+                : after(leftMaxNs(nowNs) + 2 * RETRY_NS, nowNs, Step.FINISH);
+    }
+
+    private long leftMaxNs(final long nowNs) {
+        final long ttlNs = TimeUnit.MILLISECONDS.toNanos(waiter.request.firstTtlMs());
+        return isPlain ? Math.max(ttlNs, expiryNs - nowNs) : ttlNs;
     }
 
     private Step finish() {
@@ -266,15 +370,36 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     @Override
     public void onKeeperEvent(final KeeperNews event) {
         switch (event) {
-            case RENEWED -> isRenewalOverdue = false;
+            case RENEWED -> onRenewalConfirmed();
             case DANGER -> isRenewalOverdue = true;
-            case UNCONFIRMED -> onUnconfirmed();
-            case LOST -> lose("its lease expired or was revoked", failure());
+            case UNCONFIRMED -> {
+                if (!isPlain) {
+                    onUnconfirmed();
+                }
+            }
+            case LOST -> {
+                hasMinimum = false;
+                lose("its lease expired or was revoked", failure());
+            }
             default -> throw new IllegalStateException("event=" + event);
         }
         if (step != Step.HELD) {
             wake();
         }
+    }
+
+    private void onRenewalConfirmed() {
+        isRenewalOverdue = false;
+        if (isPlain) {
+            expiryNs += Math.max(0, lease.confirmedUntilNs() - expiryNs);
+            lease.stop();
+            endExtension(true);
+        }
+    }
+
+    @Override
+    boolean isWithinMinimum() {
+        return hasMinimum && minimumEndNs - System.nanoTime() > 0;
     }
 
     @Override
@@ -309,7 +434,10 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     @Override
     boolean isResting() {
-        return step == Step.HELD && !isWriting() && waiter.request.ttl().toSeconds() >= 1;
+        if (step == Step.RELEASE) {
+            return isWithinMinimum();
+        }
+        return step == Step.HELD && !isWriting() && extension == null && waiter.request.ttl().toSeconds() >= 1;
     }
 
     /** Whether it waits in the sequencer's queue, and for nothing else. */
@@ -324,12 +452,12 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     @Override
     boolean isConfirmed() {
-        return lease != null && lease.isConfirmed(System.nanoTime());
+        return lease != null && (isPlain ? expiryNs - System.nanoTime() > 0 : lease.isConfirmed(System.nanoTime()));
     }
 
     @Override
     String unconfirmedReason() {
-        return "the sequencer confirmed no renewal within the TTL";
+        return isPlain ? "its TTL has passed" : "the sequencer confirmed no renewal within the TTL";
     }
 
     @Override
@@ -337,5 +465,6 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         if (lease != null && lease.state() == LeaseMachine.State.KEEPING) {
             lease.stop();
         }
+        endExtension(false);
     }
 }

@@ -8,17 +8,52 @@ import java.util.function.Consumer;
 
 /** The acquire options and loss listeners of one lock object. Thread-safe. */
 public final class LockRequest {
+    private static final Duration MINIMUM_HOLD_MAX = Duration.ofHours(24);
+
     private final String name;
     private final Duration ttl;
     private final boolean isReentrant;
+    private final long minimumHoldNs;
+    private final boolean isRenewed;
     private volatile boolean throwsOnOutage;
     private volatile List<Consumer<? super LockLostException>> lossListeners = List.of();
 
     /** A reentrant lock belongs to the calling thread, which may acquire it again. */
     public LockRequest(final String name, final Duration ttl, final boolean isReentrant) {
+        this(name, ttl, isReentrant, 0, true);
+    }
+
+    private LockRequest(
+            final String name, final Duration ttl, final boolean isReentrant, final long minimumHoldNs, final boolean isRenewed) {
+        this.minimumHoldNs = minimumHoldNs;
+        this.isRenewed = isRenewed;
         this.name = name;
         this.ttl = ttl;
         this.isReentrant = isReentrant;
+    }
+
+    /** Returns a copy whose leases last at least this long from their grant. */
+    public LockRequest withMinimumHold(final Duration minimum) {
+        return copy(checkMinimumHold(minimum).toNanos(), isRenewed);
+    }
+
+    /** Returns a copy whose leases are not renewed. */
+    public LockRequest withoutRenewal() {
+        return copy(minimumHoldNs, false);
+    }
+
+    private LockRequest copy(final long minimumNs, final boolean renews) {
+        final LockRequest copy = new LockRequest(name, ttl, isReentrant, minimumNs, renews);
+        copy.throwsOnOutage = throwsOnOutage;
+        copy.lossListeners = lossListeners;
+        return copy;
+    }
+
+    public static Duration checkMinimumHold(final Duration minimum) {
+        if (minimum.isNegative() || minimum.compareTo(MINIMUM_HOLD_MAX) > 0) {
+            throw new IllegalArgumentException("The minimum hold time must be from 0 to 24 h: minimum=" + minimum);
+        }
+        return minimum;
     }
 
     /** Makes a wait that ends during an outage throw, instead of reporting a taken lock. */
@@ -40,6 +75,23 @@ public final class LockRequest {
 
     Duration ttl() {
         return ttl;
+    }
+
+    long minimumHoldNs() {
+        return minimumHoldNs;
+    }
+
+    /** The TTL of the acquire. It covers the minimum, so that not even a crash can end the lease before that. */
+    long firstTtlMs() {
+        return Math.max(ttl.toMillis(), ceilMs(minimumHoldNs));
+    }
+
+    static long ceilMs(final long durationNs) {
+        return (durationNs + 999_999) / 1_000_000;
+    }
+
+    boolean isRenewed() {
+        return isRenewed;
     }
 
     boolean isReentrant() {

@@ -70,7 +70,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             }
             displace();
         }
-        if (isOwned() || firstWaiter() != null) {
+        if (isTaken() || firstWaiter() != null) {
             waiter.isQueued = true;
         }
         if (firstWaiter() == null) {
@@ -87,7 +87,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     void stopWaiting(final Waiter waiter) {
         waiter.mayWait = false;
         run();
-        if (isOwned()) {
+        if (isTaken()) {
             withdraw(waiter);
             return;
         }
@@ -128,6 +128,11 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     /** A lost lock still excludes local threads until it is unlocked or displaced. */
     private boolean isOwned() {
         return tenure != null && tenure.holdCount() > 0 && !isDisplaced;
+    }
+
+    /** The sequencer would grant this client its own lease again, so the slot enforces a minimum hold time itself. */
+    private boolean isTaken() {
+        return isOwned() || tenure != null && tenure.isWithinMinimum();
     }
 
     /** Frees the name from a lost tenure whose holder may never unlock it. */

@@ -178,6 +178,13 @@ public final class LockTable implements Task {
         return loop.locked(() -> displaced.ofCurrentThread(name));
     }
 
+    /** Throws unless the locks are leases from the sequencer. */
+    public void checkSequencer(final String feature) {
+        if (service != null) {
+            throw new UnsupportedOperationException(feature + " needs the sequencer, and this connection uses a LockService.");
+        }
+    }
+
     /** Returns the number of names that use memory. */
     public int size() {
         return loop.locked(slots::size);

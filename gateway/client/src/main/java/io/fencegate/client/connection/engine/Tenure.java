@@ -3,6 +3,7 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.core.grant.Grant;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +73,26 @@ public abstract class Tenure {
 
     /** The client is being closed or replaced: drops everything that came from it. */
     abstract void onClientGone(String reason);
+
+    /** Whether the lock was delivered, and its minimum hold time has not passed. */
+    boolean isWithinMinimum() {
+        return false;
+    }
+
+    /** Makes a lease without renewal last at least this long from now, and waits for the sequencer to confirm that. */
+    public void extend(final Duration ttl) {
+        throw notExtensible();
+    }
+
+    /** Makes a lease without renewal last at least this long from now, even if it is released earlier. */
+    public void holdAtLeast(final Duration minimum) {
+        throw notExtensible();
+    }
+
+    final IllegalStateException notExtensible() {
+        return new IllegalStateException("The lock " + grant.resource()
+                + " is renewed in the background. To extend it yourself, acquire it with mutex(name).withoutRenewal().");
+    }
 
     public Grant grant() {
         return grant;
@@ -248,7 +269,7 @@ public abstract class Tenure {
 
     /** Whether the holder has seen the loss, and has had the time to unlock. */
     boolean isUnlockOverdue(final long nowNs) {
-        return isLossSeen && slot.hasPassed(lossSeenNs + UNLOCK_GRACE_NS, nowNs);
+        return isLossSeen && (!waiter.request.isRenewed() || slot.hasPassed(lossSeenNs + UNLOCK_GRACE_NS, nowNs));
     }
 
     /** Ends the tenure if nobody is left who could unlock it. */

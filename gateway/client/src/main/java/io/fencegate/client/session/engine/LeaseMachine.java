@@ -110,8 +110,24 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Renews the lease that was just {@link State#GRANTED}. No other machine of this client may use that lease. */
     public void keep(final long realNs) {
-        startKeeping(grant, remainingMs(), firstSentNs(), realNs);
+        keep(grant.ttlMs(), realNs);
+    }
+
+    /** Like {@link #keep(long)}, with another TTL than the grant's. A shorter one does not shorten the lease. */
+    public void keep(final long renewalTtlMs, final long realNs) {
+        startKeeping(withTtl(grant, renewalTtlMs), remainingMs(), firstSentNs(), realNs);
         keeper.deferFirstRenewal();
+    }
+
+    /** Keeps a lease that is confirmed for {@code remainingMs} from now with a new TTL, and renews it at once. */
+    public void extend(final long renewalTtlMs, final long remainingMs, final long realNs) {
+        startKeeping(withTtl(grant, renewalTtlMs), remainingMs, realNs, realNs);
+    }
+
+    private static Grant withTtl(final Grant held, final long ttlMs) {
+        return held.ttlMs() == ttlMs
+                ? held
+                : new Grant(held.resource(), held.token(), held.clientId(), ttlMs, held.seal());
     }
 
     /**
@@ -369,6 +385,11 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     /** Returns a lower bound for the time left on a kept lease, as of the current duty cycle. */
     public long confirmedNs() {
         return keeper.leftNs(engine.realNs());
+    }
+
+    /** Returns the time at which the last confirmation of a kept lease runs out. */
+    public long confirmedUntilNs() {
+        return engine.realNs() + confirmedNs();
     }
 
     /** Returns the last reported queue position, from 1, or 0 if the machine is not queued. */
