@@ -6,8 +6,8 @@ public enum ConnectionState {
     CONNECTED,
 
     /**
-     * The sequencer, or a gateway that is needed, has been unreachable for two seconds. The connection keeps trying.
-     * Held locks last until their TTL runs out.
+     * The sequencer, or a gateway that is needed, has been unreachable for two seconds, or a connection that starts in
+     * the background has not reached them yet. The connection keeps trying. Held locks last until their TTL runs out.
      */
     DISCONNECTED,
 

@@ -34,7 +34,8 @@ final class Connector implements ClientSource {
     private final boolean needsSequencer;
     private final Path directory;
     private final Login login;
-    private LocalEndpoints local;
+    private volatile LocalEndpoints local;
+    private volatile NotReachableException connectFailure;
     private MediaDriver driver;
     private long checkedNs = System.nanoTime();
     private boolean isReset;
@@ -70,6 +71,26 @@ final class Connector implements ClientSource {
             limitNs = timeoutNs + RECHECK_NS;
             LockSupport.parkNanos(RETRY_NS);
         }
+    }
+
+    @Override
+    public void connectLater() {
+        if (!url.isLocal()) {
+            checkNamesSequencer(null);
+        }
+        gateway = url.gatewayChannel().orElse(null);
+        isReset = true;
+        checkedNs = System.nanoTime() - RECHECK_NS;
+    }
+
+    @Override
+    public NotReachableException connectFailure() {
+        return connectFailure;
+    }
+
+    @Override
+    public long clientId() {
+        return clientId;
     }
 
     private boolean isPermanent(final NotReachableException failure) {
@@ -126,8 +147,10 @@ final class Connector implements ClientSource {
             final FencegateClient client = open(found);
             local = found;
             isReset = false;
+            connectFailure = null;
             return client;
         } catch (final NotReachableException stillDown) {
+            connectFailure = stillDown;
             return null;
         } finally {
             checkedNs = System.nanoTime();
@@ -151,14 +174,19 @@ final class Connector implements ClientSource {
         return found != null ? found.sequencer() : url.sequencerEndpoints().orElse(null);
     }
 
-    private FencegateClient open(final LocalEndpoints found) {
-        final String sequencer = sequencerOf(found);
-        if (needsSequencer && sequencer == null) {
+    private void checkNamesSequencer(final LocalEndpoints found) {
+        if (needsSequencer && sequencerOf(found) == null) {
             throw new NotReachableException(
                     (found != null ? LocalEndpoints.file(directory) : "The connection string")
-                            + " names no sequencer. Give its hosts in the connection string, or connect with a LockService.",
+                            + " names no sequencer. Give its hosts in the connection string, or connect with a"
+                            + " LockService.",
                     null);
         }
+    }
+
+    private FencegateClient open(final LocalEndpoints found) {
+        checkNamesSequencer(found);
+        final String sequencer = sequencerOf(found);
         // The reply address is chosen by the route to a node, so one of them must resolve first.
         if (needsSequencer && !HostLookup.isAnyKnown(sequencer)) {
             checkHosts(sequencer, null);
@@ -222,7 +250,8 @@ final class Connector implements ClientSource {
 
     @Override
     public boolean hasGateway() {
-        return gateway != null;
+        // A local server that has not been found yet will name its gateway.
+        return gateway != null || url.isLocal() && local == null;
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class FencegateConnection implements AutoCloseable {
     private final Reachability reachability;
     private final boolean hasSequencer;
 
-    private FencegateConnection(final ConnectionString url, final LockService service) {
+    private FencegateConnection(final ConnectionString url, final LockService service, final boolean waits) {
         this.hasSequencer = service == null;
         final Duration timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
         this.url = url;
@@ -59,7 +59,11 @@ public final class FencegateConnection implements AutoCloseable {
         this.queries = new Queries(loop);
         this.reads = new SharedReads(loop);
         this.reachability = new Reachability(loop, url.toString().replaceAll("\\p{Cc}", "?"));
-        loop.start();
+        if (waits) {
+            loop.start();
+        } else {
+            loop.startInBackground();
+        }
     }
 
     /**
@@ -95,7 +99,35 @@ public final class FencegateConnection implements AutoCloseable {
      */
     public static FencegateConnection connect(final ConnectionString url) {
         JvmFlags.check();
-        return new FencegateConnection(Objects.requireNonNull(url, "url"), null);
+        return new FencegateConnection(Objects.requireNonNull(url, "url"), null, true);
+    }
+
+    /**
+     * Parses a connection string and calls {@link #connectInBackground(ConnectionString)}.
+     *
+     * @param url the connection string
+     * @return the connection
+     * @throws IllegalArgumentException if the string is invalid
+     */
+    public static FencegateConnection connectInBackground(final String url) {
+        return connectInBackground(ConnectionString.parse(url));
+    }
+
+    /**
+     * Returns a connection at once, even if no server is running or no host name resolves. It keeps trying to connect
+     * until it is closed, and is {@link ConnectionState#DISCONNECTED} until it succeeds. Meanwhile calls wait or fail as
+     * in any outage, except that every acquire that gives up throws
+     * {@link io.fencegate.client.error.NotReachableException}: none reports the lock as taken.
+     *
+     * @param url the connection string
+     * @return the connection
+     * @throws IllegalStateException if a required JVM flag is missing
+     * @throws IllegalArgumentException if the credentials file cannot be read
+     * @throws io.fencegate.client.error.NotReachableException if the connection string names no sequencer
+     */
+    public static FencegateConnection connectInBackground(final ConnectionString url) {
+        JvmFlags.check();
+        return new FencegateConnection(Objects.requireNonNull(url, "url"), null, false);
     }
 
     /**
@@ -110,7 +142,7 @@ public final class FencegateConnection implements AutoCloseable {
      */
     public static FencegateConnection connect(final String url, final LockService service) {
         JvmFlags.check();
-        return new FencegateConnection(ConnectionString.parse(url), Objects.requireNonNull(service, "service"));
+        return new FencegateConnection(ConnectionString.parse(url), Objects.requireNonNull(service, "service"), true);
     }
 
     /**

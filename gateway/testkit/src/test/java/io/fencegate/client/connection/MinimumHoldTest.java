@@ -34,21 +34,24 @@ class MinimumHoldTest {
         assertThrows(IllegalStateException.class, () -> held.write(bytes(2)));
         assertFalse(gate.lock("tick").tryLock());
         assertEquals(Optional.empty(), gate.mutex("tick").tryAcquire(Duration.ofMillis(20)));
-        assertEquals(Optional.empty(), gate.mutex("tick").tryAcquireAsync(Duration.ZERO).get());
+        assertEquals(
+                Optional.empty(),
+                gate.mutex("tick").tryAcquireAsync(Duration.ZERO).get());
         assertFalse(other.lock("tick").tryLock());
         gate.close();
         assertFalse(other.lock("tick").tryLock());
     }
 
     @Test
-    void waitersGetTheLockAfterTheMinimumAndBeforeTheTtl(final FencegateConnection gate, final FencegateConnection other)
-            throws Exception {
+    void waitersGetTheLockAfterTheMinimumAndBeforeTheTtl(
+            final FencegateConnection gate, final FencegateConnection other) throws Exception {
         final Duration minimum = Duration.ofMillis(300);
         final long startNs = System.nanoTime();
         long token = 0;
         int turns = 0;
         for (final FencegateConnection next : new FencegateConnection[] {gate, gate, other, gate}) {
-            try (HeldLock held = next.lock("turns", HOUR).withMinimumHold(minimum).acquire()) {
+            try (HeldLock held =
+                    next.lock("turns", HOUR).withMinimumHold(minimum).acquire()) {
                 assertTrue(System.nanoTime() - startNs >= turns++ * minimum.toNanos());
                 assertTrue(held.token() > token);
                 token = held.token();
@@ -66,7 +69,8 @@ class MinimumHoldTest {
             throws Exception {
         final HeldLock first = other.mutex("queued").acquire();
         final var queued = gate.mutex("queued", MINUTE).withMinimumHold(HOUR).acquireAsync();
-        final HeldLock direct = gate.mutex("direct", MINUTE).withMinimumHold(HOUR).acquire();
+        final HeldLock direct =
+                gate.mutex("direct", MINUTE).withMinimumHold(HOUR).acquire();
         try (FencegateClient client = FencegateClient.connect(servers.clientConfig())) {
             Await.until(() -> client.describe("queued").waiters() == 1);
             first.close();
@@ -100,7 +104,10 @@ class MinimumHoldTest {
             assertEquals(Optional.empty(), other.mutex("extended").tryAcquire(ttl.plusMillis(300)));
             held.write(bytes(1));
         }
-        try (HeldLock held = other.mutex("extended", MINUTE).withoutRenewal().tryAcquire(Duration.ZERO).orElseThrow()) {
+        try (HeldLock held = other.mutex("extended", MINUTE)
+                .withoutRenewal()
+                .tryAcquire(Duration.ZERO)
+                .orElseThrow()) {
             held.holdAtLeast(HOUR);
         }
         assertFalse(other.lock("extended").tryLock());
@@ -110,7 +117,10 @@ class MinimumHoldTest {
     @Test
     void extendingARevokedLeaseReportsTheLoss(final EmbeddedFencegate servers, final FencegateConnection gate)
             throws Exception {
-        final HeldLock held = gate.mutex("revoked", HOUR).withoutRenewal().withMinimumHold(HOUR).acquire();
+        final HeldLock held = gate.mutex("revoked", HOUR)
+                .withoutRenewal()
+                .withMinimumHold(HOUR)
+                .acquire();
         servers.expireLease("revoked");
         assertThrows(LockLostException.class, () -> held.extend(HOUR));
         gate.mutex("revoked").acquire().close();

@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.writer.WindowPool;
@@ -58,6 +59,7 @@ public final class ClientLoop {
     private FencegateClient replacement;
     private volatile boolean isDamaged;
     private volatile boolean isReconnecting;
+    private volatile boolean hasConnected;
     private boolean hadProgress;
     private long cycledNs = System.nanoTime();
     private volatile boolean isClosed;
@@ -75,8 +77,42 @@ public final class ClientLoop {
         Futures.join(started);
     }
 
+    /** Starts without a client, as if it had been discarded, and returns at once. */
+    public void startInBackground() {
+        source.connectLater();
+        isReconnecting = true;
+        Heap.prepare();
+        thread.start();
+    }
+
+    /** Waits for the first client, or throws as if {@code server} had not responded. */
+    void awaitClient(final String server, final String resource) {
+        if (!Futures.await(started, timeoutNs)) {
+            throw timedOut(server, resource);
+        }
+    }
+
     public long clientId() {
-        return locked(() -> client.clientId());
+        return source.clientId();
+    }
+
+    /** Whether the servers have been reached at least once. */
+    boolean hasConnected() {
+        return hasConnected;
+    }
+
+    void onConnected() {
+        hasConnected = true;
+    }
+
+    /** Returns the server to which there is no session, or null. */
+    String unreachableServer() {
+        return client == null ? "sequencer" : client.unreachableServer();
+    }
+
+    /** Returns what keeps the connection from a session, if that is more than a silent server, or else null. */
+    FencegateException connectFailure() {
+        return locked(() -> isReconnecting || !source.hasSequencer() ? source.connectFailure() : client.loginRefusal());
     }
 
     public ClientLog log() {
@@ -142,7 +178,7 @@ public final class ClientLoop {
     }
 
     boolean isSequencerUnreachable() {
-        return isDamaged || "sequencer".equals(client.unreachableServer());
+        return isDamaged || "sequencer".equals(unreachableServer());
     }
 
     long timeoutNs() {
@@ -159,7 +195,7 @@ public final class ClientLoop {
                         + " timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                         + (server.equals("gateway") ? noLeaderReport() : "")
                         + ". Check that it is running at the address in the connection string.",
-                null);
+                connectFailure());
     }
 
     void add(final Task task) {
@@ -265,13 +301,14 @@ public final class ClientLoop {
 
     private void run() {
         try {
-            use(source.connect());
+            if (!isReconnecting) {
+                use(source.connect());
+            }
         } catch (final Throwable unconnected) {
             CloseHelper.quietClose(source);
             started.completeExceptionally(unconnected);
             return;
         }
-        started.complete(null);
         try {
             while (!isClosed) {
                 serve();
@@ -296,6 +333,8 @@ public final class ClientLoop {
             connected.leaseCalls().link().engine().window(COMMAND_WINDOW);
         }
         client = connected;
+        hasConnected |= !isReconnecting;
+        started.complete(null);
     }
 
     private void serve() {
@@ -340,7 +379,7 @@ public final class ClientLoop {
         if (isDamaged) {
             return false;
         }
-        final int workCount = pollClient();
+        final int workCount = client == null ? 0 : pollClient();
         cycledNs = System.nanoTime();
         boolean hasProgress = false;
         boolean isResting = true;
@@ -382,7 +421,8 @@ public final class ClientLoop {
             replacement = source.reconnectIfMoved();
         }
         if (replacement != null) {
-            final Runnable closeOld = client::close;
+            final FencegateClient old = client;
+            final Runnable closeOld = () -> CloseHelper.close(old);
             update(() -> {
                 tasks.forEach(task -> task.onClientGone("the local Fencegate restarted on other ports"));
                 use(replacement);
@@ -438,6 +478,7 @@ public final class ClientLoop {
             try {
                 CloseHelper.quietCloseAll(client, replacement, source);
             } finally {
+                started.complete(null);
                 stopped.complete(null);
             }
         }

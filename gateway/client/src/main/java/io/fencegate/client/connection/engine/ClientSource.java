@@ -1,11 +1,20 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.NotReachableException;
 
 /** Supplies a connection's polling client and owns its media driver, if it has one. */
 public interface ClientSource extends AutoCloseable {
     /** Returns a client that has reached the sequencer. */
     FencegateClient connect();
+
+    /** Prepares to connect through {@link #reconnectIfMoved()} instead. It throws if that could never succeed. */
+    void connectLater();
+
+    /** Returns why the last {@link #reconnectIfMoved()} found no server, or null. Thread-safe. */
+    NotReachableException connectFailure();
+
+    long clientId();
 
     /** Returns a client with the same clientId if the servers have moved or after {@link #reset()}, or else null. */
     FencegateClient reconnectIfMoved();

@@ -227,7 +227,10 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         loop.update(() -> {
             checkExtensible();
             final long nowNs = System.nanoTime();
-            lease.extend(Math.max(TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())), TimeUnit.NANOSECONDS.toMillis(expiryNs - nowNs), nowNs);
+            lease.extend(
+                    Math.max(TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())),
+                    TimeUnit.NANOSECONDS.toMillis(expiryNs - nowNs),
+                    nowNs);
             extension = result;
             wake();
         });
@@ -320,9 +323,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return Step.FINISH;
         }
         // A lease that may not be released has to expire before the next tenure can get a new token.
-        return isTransient(failure)
-                ? Step.RELEASE
-                : after(leftMaxNs(nowNs) + 2 * RETRY_NS, nowNs, Step.FINISH);
+        return isTransient(failure) ? Step.RELEASE : after(leftMaxNs(nowNs) + 2 * RETRY_NS, nowNs, Step.FINISH);
     }
 
     private long leftMaxNs(final long nowNs) {
@@ -437,7 +438,10 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         if (step == Step.RELEASE) {
             return isWithinMinimum();
         }
-        return step == Step.HELD && !isWriting() && extension == null && waiter.request.ttl().toSeconds() >= 1;
+        return step == Step.HELD
+                && !isWriting()
+                && extension == null
+                && waiter.request.ttl().toSeconds() >= 1;
     }
 
     /** Whether it waits in the sequencer's queue, and for nothing else. */

@@ -24,7 +24,11 @@ public final class LockRequest {
     }
 
     private LockRequest(
-            final String name, final Duration ttl, final boolean isReentrant, final long minimumHoldNs, final boolean isRenewed) {
+            final String name,
+            final Duration ttl,
+            final boolean isReentrant,
+            final long minimumHoldNs,
+            final boolean isRenewed) {
         this.minimumHoldNs = minimumHoldNs;
         this.isRenewed = isRenewed;
         this.name = name;

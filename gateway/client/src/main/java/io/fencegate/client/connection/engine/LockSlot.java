@@ -110,7 +110,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return new NotReachableException(
                 "Gave up on a lock that may be free, because the " + server + " did not respond: resource=" + name
                         + ". Check that it is running and reachable.",
-                null);
+                loop.connectFailure());
     }
 
     void withdraw(final Waiter waiter) {

@@ -158,7 +158,7 @@ public final class LockTable implements Task {
         }
         if (tenure == null && waiter.outage != null) {
             loop.log().warn(ClientLog.Topic.GIVE_UP, waiter.outage.getMessage());
-            if (waiter.request.throwsOnOutage()) {
+            if (waiter.request.throwsOnOutage() || !loop.hasConnected()) {
                 throw waiter.outage;
             }
         }
@@ -181,7 +181,8 @@ public final class LockTable implements Task {
     /** Throws unless the locks are leases from the sequencer. */
     public void checkSequencer(final String feature) {
         if (service != null) {
-            throw new UnsupportedOperationException(feature + " needs the sequencer, and this connection uses a LockService.");
+            throw new UnsupportedOperationException(
+                    feature + " needs the sequencer, and this connection uses a LockService.");
         }
     }
 

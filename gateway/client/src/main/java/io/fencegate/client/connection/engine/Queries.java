@@ -50,6 +50,7 @@ public final class Queries {
 
     /** Returns the queue of reads for a resource's partition. */
     private QueryQueue<LastRecord> readsOf(final String resource) {
+        loop.awaitClient("gateway", resource);
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {

@@ -25,7 +25,7 @@ public final class Reachability implements Task {
     }
 
     public boolean isInOutage() {
-        return loop.locked(() -> reported != null);
+        return loop.locked(() -> reported != null || !loop.hasConnected());
     }
 
     /** Runs library code with the loop's mutex: now, after each change, and when the connection closes. */
@@ -41,15 +41,23 @@ public final class Reachability implements Task {
         if (loop.isClosed()) {
             return false;
         }
-        final String server = loop.client().unreachableServer();
-        if (server == null && reported != null) {
+        final String server = loop.unreachableServer();
+        if (server == null && !loop.hasConnected()) {
+            loop.onConnected();
+            report(null, Level.INFO, "Connected to Fencegate:");
+        } else if (server == null && reported != null) {
             final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
             report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
         }
         if (server == null || wasReached) {
             reachedNs = nowNs;
         } else if (!server.equals(reported) && nowNs - reachedNs > OUTAGE_MIN_NS) {
-            report(server, Level.WARNING, "The " + server + " is unreachable; reconnecting: unreachable=" + server);
+            final Throwable cause = loop.connectFailure();
+            report(
+                    server,
+                    Level.WARNING,
+                    "The " + server + " is unreachable; reconnecting: unreachable=" + server
+                            + (cause == null ? "" : " cause=\"" + cause.getMessage() + '"'));
         }
         wasReached = server == null;
         return false;
@@ -79,7 +87,7 @@ public final class Reachability implements Task {
 
     @Override
     public void onClientGone(final String reason) {
-        if (!loop.isClosed() && reported == null) {
+        if (!loop.isClosed() && reported == null && loop.hasConnected()) {
             report("client", Level.WARNING, "Reconnecting to Fencegate, because " + reason + ":");
         }
     }

@@ -91,7 +91,8 @@ public abstract class Tenure {
 
     final IllegalStateException notExtensible() {
         return new IllegalStateException("The lock " + grant.resource()
-                + " is renewed in the background. To extend it yourself, acquire it with mutex(name).withoutRenewal().");
+                + " is renewed in the background. To extend it yourself, acquire it with"
+                + " mutex(name).withoutRenewal().");
     }
 
     public Grant grant() {
