@@ -349,6 +349,39 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
+     * Adds an observer of acquires, writes, losses and reconnects.
+     *
+     * @param observer must not block or call this connection
+     */
+    public void addObserver(final ConnectionObserver observer) {
+        loop.observers().add(new ObserverAdapter(Objects.requireNonNull(observer, "observer")));
+    }
+
+    /**
+     * Removes an observer, if it was added. A call to it that has begun may still be running.
+     *
+     * @param observer the observer
+     */
+    public void removeObserver(final ConnectionObserver observer) {
+        loop.observers().remove(new ObserverAdapter(observer));
+    }
+
+    /** {@return the number of locks that are held, and not known to be lost} It visits every lock. */
+    public int heldLocks() {
+        return locks.heldCount();
+    }
+
+    /**
+     * Returns how many records the slowest {@link Follower} has yet to handle. It is a lower bound: a follower learns of
+     * new records only when it fetches, and so not during an outage or while its buffer is full.
+     *
+     * @return the number of records; 0 without followers
+     */
+    public long followerLag() {
+        return reads.followerLag();
+    }
+
+    /**
      * Closes candidates, releases all leases and fails waiting calls with {@link IllegalStateException}. Locks that are
      * still held are lost. Any thread or callback may call it, more than once. If the sequencer is unreachable it gives
      * up after a few seconds, and the leases expire.

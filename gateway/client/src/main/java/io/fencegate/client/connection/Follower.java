@@ -41,6 +41,7 @@ public final class Follower implements AutoCloseable {
             throw failure;
         }
         nextOffset = feed.offsetToDeliver();
+        feed.measureLagWith(this::nextOffset);
         feed.consumeWith(this::deliver);
     }
 

@@ -26,6 +26,7 @@ public final class ClientLog {
         LOST_LOCK,
         GIVE_UP,
         MISUSE,
+        OBSERVER,
         NAME
     }
 

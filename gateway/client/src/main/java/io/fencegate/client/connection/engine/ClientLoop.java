@@ -46,6 +46,7 @@ public final class ClientLoop {
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks(this::awaitMutex);
     private final ClientLog log = new ClientLog(callbacks);
+    private final Observers observers = new Observers(log);
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
@@ -117,6 +118,10 @@ public final class ClientLoop {
 
     public ClientLog log() {
         return log;
+    }
+
+    public Observers observers() {
+        return observers;
     }
 
     public boolean isClosed() {

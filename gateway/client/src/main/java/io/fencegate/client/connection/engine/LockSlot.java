@@ -121,6 +121,10 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         waiter.complete(null);
     }
 
+    boolean isHeld() {
+        return isOwned() && !tenure.isLost();
+    }
+
     Tenure ownedBy(final Thread thread) {
         return isOwned() && tenure.owner() == thread ? tenure : null;
     }

@@ -75,6 +75,7 @@ public final class LockTable implements Task {
             }
         } catch (final InterruptedException | OutOfMemoryError failure) {
             abandon(waiter);
+            loop.observers().onAcquire(waiter, false, failure instanceof OutOfMemoryError);
             throw failure;
         }
         return outcomeOf(waiter);
@@ -155,7 +156,11 @@ public final class LockTable implements Task {
         } catch (final OutOfMemoryError full) {
             abandon(waiter);
             throw full;
+        } catch (final RuntimeException failure) {
+            loop.observers().onAcquire(waiter, false, true);
+            throw failure;
         }
+        loop.observers().onAcquire(waiter, tenure != null, waiter.outage != null);
         if (tenure == null && waiter.outage != null) {
             loop.log().warn(ClientLog.Topic.GIVE_UP, waiter.outage.getMessage());
             if (waiter.request.throwsOnOutage() || !loop.hasConnected()) {
@@ -184,6 +189,12 @@ public final class LockTable implements Task {
             throw new UnsupportedOperationException(
                     feature + " needs the sequencer, and this connection uses a LockService.");
         }
+    }
+
+    /** Returns the number of locks that are held and not known to be lost. */
+    public int heldCount() {
+        return loop.locked(
+                () -> (int) slots.values().stream().filter(LockSlot::isHeld).count());
     }
 
     /** Returns the number of names that use memory. */

@@ -495,6 +495,7 @@ public final class LockWriter implements Polled {
                 settle(write.future, result, failure);
             });
         }
+        loop.observers().onWrite(resource(), failure == null, write.offeredNs);
         settle(write, result, failure);
     }
 

@@ -48,6 +48,7 @@ public final class Reachability implements Task {
         } else if (server == null && reported != null) {
             final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
             report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
+            loop.observers().onReconnected();
         }
         if (server == null || wasReached) {
             reachedNs = nowNs;

@@ -8,6 +8,7 @@ import io.fencegate.client.takeover.RecordFeed;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Hands a cursor's records from the loop to one consumer at a time. The cursor fetches only as fast as the consumer
@@ -35,6 +36,7 @@ public final class SharedFeed implements RecordFeed {
     private volatile boolean isPolled;
     private long deliveredNs = System.nanoTime() - LINGER_NS;
     private Runnable consumer;
+    private volatile LongSupplier handledOffset;
     private Thread waiter;
     private boolean isScheduled;
     private boolean isConnectionClosed;
@@ -58,6 +60,19 @@ public final class SharedFeed implements RecordFeed {
             consumer = action;
             onChange();
         });
+    }
+
+    /** Makes this feed count towards the follower lag. The supplier returns the offset after the last handled record. */
+    public void measureLagWith(final LongSupplier handled) {
+        handledOffset = handled;
+    }
+
+    /** An idle consumer is measured by the cursor, which also passes the snapshots that no handler sees. */
+    long lag() {
+        if (handledOffset == null) {
+            return 0;
+        }
+        return Math.max(0, cursor.offsetNext() - (isScheduled ? handledOffset.getAsLong() : cursor.offsetToDeliver()));
     }
 
     /** Waits until the gateway has accepted the offset, or throws why not. */

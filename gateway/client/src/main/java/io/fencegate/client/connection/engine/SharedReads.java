@@ -70,6 +70,11 @@ public final class SharedReads implements Task {
         return Futures.join(listing.result);
     }
 
+    /** Returns the largest number of records that a follower is known not to have handled. */
+    public long followerLag() {
+        return loop.locked(() -> feeds.stream().mapToLong(SharedFeed::lag).max().orElse(0));
+    }
+
     /** Logs why a follow or a log has stopped in the background, unless the connection was closed. */
     public void reportEnd(final String what, final Throwable failure) {
         if (!loop.isClosed()) {

@@ -263,6 +263,10 @@ public abstract class Tenure {
         return outlivesClose && holds.count() > 0 && lossReason == null;
     }
 
+    boolean isLost() {
+        return lossReason != null;
+    }
+
     /** Whether the lock is lost and its holder has seen that. */
     boolean isLossSeen() {
         return isLossSeen;
@@ -388,6 +392,9 @@ public abstract class Tenure {
             notifyLost(waiter.request::notifyLost);
         }
         isLossReported = true;
+        if (!lossReason.equals(ClientLoop.CLOSED)) {
+            loop.observers().onLockLost(slot.name());
+        }
     }
 
     void dispose() {

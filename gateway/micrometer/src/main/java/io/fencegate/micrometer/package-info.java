@@ -1,0 +1,2 @@
+/** Micrometer meters for the Java client. */
+package io.fencegate.micrometer;
