@@ -125,10 +125,16 @@ class HostProcessTest {
 
         public static void main(final String[] args) throws Exception {
             final Future<FencegateConnection> early = whenRetrying(() -> FencegateConnection.connect(args[0]));
-            Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.1 localhost late.test\n");
-            try (FencegateConnection gate = early.get();
-                    HeldLock held = gate.lock("late").acquire()) {
-                held.write(bytes("a"));
+            try (FencegateConnection background = FencegateConnection.connectInBackground(args[0])) {
+                assertThrows(
+                        NotReachableException.class,
+                        () -> background.lock("late").tryLock(1, TimeUnit.MILLISECONDS));
+                Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.1 localhost late.test\n");
+                try (FencegateConnection gate = early.get();
+                        HeldLock held = gate.lock("late").acquire()) {
+                    held.write(bytes("a"));
+                }
+                background.lock("late").acquire().write(bytes("b"));
             }
         }
     }
