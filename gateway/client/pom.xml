@@ -81,7 +81,6 @@
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
                                         <include>org.agrona:agrona</include>
-                                        <include>org.bouncycastle:bcprov-jdk18on</include>
                                         <include>io.aeron:aeron-client</include>
                                         <include>io.aeron:aeron-annotations</include>
                                         <include>io.aeron:aeron-cluster</include>

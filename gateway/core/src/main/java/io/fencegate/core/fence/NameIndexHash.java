@@ -1,9 +1,8 @@
 package io.fencegate.core.fence;
 
 import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.hash.SipHash;
 import org.agrona.DirectBuffer;
-import org.bouncycastle.crypto.macs.SipHash;
-import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
  * Hashes names for the {@link NameIndex} with SipHash-2-4. Clients do not know the seed, so they cannot choose
@@ -12,17 +11,11 @@ import org.bouncycastle.crypto.params.KeyParameter;
  * <p>Does not allocate after construction. Not thread-safe.
  */
 final class NameIndexHash {
-    private static final int KEY_LENGTH = 16;
-
     private final byte[] name = new byte[ResourceName.LENGTH_MAX];
-    private final SipHash sipHash = new SipHash();
+    private final SipHash sipHash;
 
     NameIndexHash(final long seed) {
-        final byte[] key = new byte[KEY_LENGTH];
-        for (int i = 0; i < Long.BYTES; i++) {
-            key[i] = (byte) (seed >>> (Byte.SIZE * i));
-        }
-        sipHash.init(new KeyParameter(key));
+        sipHash = new SipHash(seed, 0);
     }
 
     /**
@@ -35,7 +28,6 @@ final class NameIndexHash {
             throw new IllegalArgumentException(ResourceName.RULE + ": length=" + length);
         }
         buffer.getBytes(offset, name, 0, length);
-        sipHash.update(name, 0, length);
-        return sipHash.doFinal();
+        return sipHash.hash(name, length);
     }
 }

@@ -1,9 +1,8 @@
 package io.fencegate.core.grant;
 
+import io.fencegate.core.hash.SipHash;
 import java.util.HexFormat;
 import java.util.List;
-import org.bouncycastle.crypto.macs.SipHash;
-import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
  * The 128-bit secret shared by the sequencer and the gateways. It never appears in {@code toString()} or in an
@@ -90,14 +89,12 @@ public final class SealKey {
         }
     }
 
-    private final KeyParameter key;
+    private final SipHash mac;
     private final long fingerprint;
 
     private SealKey(final byte[] bytes) {
-        key = new KeyParameter(bytes);
-        final SipHash mac = newMac();
-        mac.update(DOMAIN_FINGERPRINT);
-        fingerprint = mac.doFinal();
+        mac = SipHash.of(bytes);
+        fingerprint = mac.hash(new byte[] {DOMAIN_FINGERPRINT}, 1);
     }
 
     /**
@@ -129,9 +126,7 @@ public final class SealKey {
         return fingerprint;
     }
 
-    SipHash newMac() {
-        final SipHash mac = new SipHash();
-        mac.init(key);
+    SipHash mac() {
         return mac;
     }
 

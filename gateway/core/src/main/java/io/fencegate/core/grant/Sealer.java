@@ -1,8 +1,8 @@
 package io.fencegate.core.grant;
 
+import io.fencegate.core.hash.SipHash;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.bouncycastle.crypto.macs.SipHash;
 
 /**
  * Computes and verifies the SipHash-2-4 MACs of grants, proofs and key changes. A client needs it only to sign a key
@@ -30,7 +30,7 @@ public final class Sealer {
 
     private final byte[] message = new byte[NAME_OFFSET + ResourceName.LENGTH_MAX];
 
-    /** Replaced as a whole by {@link #rekey}. Once published, the MACs are used by one thread only. */
+    /** Replaced as a whole by {@link #rekey}. */
     private volatile SipHash[] macs;
 
     private Sealer(final List<SealKey> keys) {
@@ -218,8 +218,7 @@ public final class Sealer {
         putLong(TOKEN_OFFSET, token);
         putLong(CLIENT_ID_OFFSET, clientId);
         name.getBytes(offset, message, NAME_OFFSET, length);
-        key.update(message, 0, NAME_OFFSET + length);
-        return key.doFinal();
+        return key.hash(message, NAME_OFFSET + length);
     }
 
     private long change(final SipHash key, final SealKey.Action action, final long fingerprint, final long revision) {
@@ -227,8 +226,7 @@ public final class Sealer {
         putLong(TOKEN_OFFSET, fingerprint);
         putLong(CLIENT_ID_OFFSET, revision);
         message[NAME_OFFSET] = action.code();
-        key.update(message, 0, NAME_OFFSET + 1);
-        return key.doFinal();
+        return key.hash(message, NAME_OFFSET + 1);
     }
 
     private void putLong(final int offset, final long value) {
@@ -238,6 +236,6 @@ public final class Sealer {
     }
 
     private static SipHash[] macs(final List<SealKey> keys) {
-        return keys.stream().map(SealKey::newMac).toArray(SipHash[]::new);
+        return keys.stream().map(SealKey::mac).toArray(SipHash[]::new);
     }
 }

@@ -1,9 +1,9 @@
 package io.fencegate.core.login;
 
-import org.bouncycastle.crypto.digests.SHA256Digest;
-import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
-import org.bouncycastle.crypto.macs.HMac;
-import org.bouncycastle.crypto.params.KeyParameter;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The client proof of SCRAM-SHA-256 (RFC 5802), by which a client shows that it knows a secret without sending it. The
@@ -21,25 +21,38 @@ public final class Scram {
     /** Length of a key and of a proof, in bytes. */
     public static final int KEY_LENGTH = 32;
 
+    private static final String HMAC = "HmacSHA256";
+    private static final byte[] FIRST_BLOCK = {0, 0, 0, 1};
     private static final byte[] CLIENT_KEY = {'C', 'l', 'i', 'e', 'n', 't', ' ', 'K', 'e', 'y'};
 
     private Scram() {}
 
     /** Derives the client key from a secret. This is the slow step. */
     public static byte[] clientKey(final byte[] secret, final byte[] salt, final int iterations) {
-        final PKCS5S2ParametersGenerator generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
-        generator.init(secret, salt, iterations);
-        final KeyParameter salted = (KeyParameter) generator.generateDerivedMacParameters(KEY_LENGTH * Byte.SIZE);
-        return hmac(salted.getKey(), CLIENT_KEY);
+        if (iterations < 1) {
+            throw new IllegalArgumentException("iterations must be at least 1: " + iterations);
+        }
+        // One block of PBKDF2. The JDK's own takes characters, but a secret is any bytes.
+        final Mac mac = newMac(secret);
+        mac.update(salt);
+        byte[] link = mac.doFinal(FIRST_BLOCK);
+        final byte[] salted = link.clone();
+        for (int i = 1; i < iterations; i++) {
+            link = mac.doFinal(link);
+            for (int j = 0; j < KEY_LENGTH; j++) {
+                salted[j] ^= link[j];
+            }
+        }
+        return hmac(salted, CLIENT_KEY);
     }
 
     /** Derives the key that a server stores. */
     public static byte[] storedKey(final byte[] clientKey) {
-        final SHA256Digest digest = new SHA256Digest();
-        digest.update(clientKey, 0, clientKey.length);
-        final byte[] key = new byte[KEY_LENGTH];
-        digest.doFinal(key, 0);
-        return key;
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(clientKey);
+        } catch (final GeneralSecurityException missing) {
+            throw new IllegalStateException("logins need SHA-256, which this JVM does not provide", missing);
+        }
     }
 
     /** Computes the client's proof, which is valid only for this transcript. */
@@ -62,12 +75,18 @@ public final class Scram {
 
     /** Computes HMAC-SHA256. */
     static byte[] hmac(final byte[] key, final byte[] message) {
-        final HMac mac = new HMac(new SHA256Digest());
-        mac.init(new KeyParameter(key));
-        mac.update(message, 0, message.length);
-        final byte[] result = new byte[KEY_LENGTH];
-        mac.doFinal(result, 0);
-        return result;
+        return newMac(key).doFinal(message);
+    }
+
+    private static Mac newMac(final byte[] key) {
+        try {
+            final Mac mac = Mac.getInstance(HMAC);
+            // The JDK refuses an empty key. HMAC pads keys with zeros, so one zero byte is the same key.
+            mac.init(new SecretKeySpec(key.length == 0 ? new byte[1] : key, HMAC));
+            return mac;
+        } catch (final GeneralSecurityException missing) {
+            throw new IllegalStateException("logins need " + HMAC + ", which this JVM refuses", missing);
+        }
     }
 
     private static byte[] xor(final byte[] one, final byte[] other) {

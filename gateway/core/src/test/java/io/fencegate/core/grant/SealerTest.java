@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.bouncycastle.crypto.macs.SipHash;
+import org.bouncycastle.crypto.params.KeyParameter;
 import org.junit.jupiter.api.Test;
 
 /** Seals belong to one grant, one key, one purpose. */
@@ -22,21 +24,23 @@ final class SealerTest {
 
     private final UnsafeBuffer name = new UnsafeBuffer("..orders".getBytes(StandardCharsets.US_ASCII));
 
+    /** An independent implementation, with the bytes of {@link #KEY}. */
+    private static SipHash referenceMac() {
+        final SipHash mac = new SipHash();
+        mac.init(new KeyParameter(HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f")));
+        return mac;
+    }
+
     @Test
-    void theMacIsSipHash24AsItsAuthorsPublishedIt() {
-        final byte[] message = new byte[15];
-        for (int i = 0; i < message.length; i++) {
-            message[i] = (byte) i;
-        }
-        final SipHash mac = KEY.newMac();
-        mac.update(message, 0, message.length);
-        assertEquals(0xa129ca6149be45e5L, mac.doFinal());
-        assertEquals(0x726fdb47dd0e0e31L, mac.doFinal(), "the empty message, after the one before was forgotten");
+    void theFingerprintIsTheMacOfItsDomain() {
+        final SipHash mac = referenceMac();
+        mac.update((byte) 3);
+        assertEquals(mac.doFinal(), KEY.fingerprint());
     }
 
     @Test
     void theSealIsOverDomainTokenClientAndNameInThisOrder() {
-        final SipHash mac = KEY.newMac();
+        final SipHash mac = referenceMac();
         mac.update((byte) 1);
         final byte[] fields = new byte[16];
         final UnsafeBuffer littleEndian = new UnsafeBuffer(fields);
@@ -135,7 +139,7 @@ final class SealerTest {
 
     @Test
     void aChangeOfKeysIsOverDomainFingerprintRevisionAndActionInThisOrder() {
-        final SipHash mac = KEY.newMac();
+        final SipHash mac = referenceMac();
         mac.update((byte) 4);
         final byte[] fields = new byte[17];
         final UnsafeBuffer littleEndian = new UnsafeBuffer(fields);

@@ -109,7 +109,8 @@ final class HouseRules {
                     + "|org\\.agrona\\.\\w+"
                     + "|org\\.agrona\\.(?:collections|checksum)\\.\\w+(?:\\$\\w+)?"
                     + "|org\\.agrona\\.concurrent\\.UnsafeBuffer"
-                    + "|org\\.bouncycastle\\.crypto\\..+"
+                    + "|java\\.security\\.(?:MessageDigest|GeneralSecurityException)"
+                    + "|javax\\.crypto\\.(?:Mac|spec\\.SecretKeySpec)"
                     + "|boolean|byte|short|char|int|long|float|double|void");
 
     /** Of those, what smuggles in time, threads, chance, or the outside. */

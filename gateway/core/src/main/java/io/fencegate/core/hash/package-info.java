@@ -1,0 +1,2 @@
+/** Internal: the keyed hash of seals and of the name index. */
+package io.fencegate.core.hash;
