@@ -192,10 +192,29 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- The completion of the shell, as the command line itself prints it; and a name for the build. -->
+                <!-- The completion of the shell, as the command line itself prints it; and names for the build. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <!-- Names the git directory, so that sources unpacked inside another repository do not take its commit. -->
+                        <id>commit</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <exec executable="git" dir="${root.directory}" failifexecutionfails="false" outputproperty="git.output" errorproperty="git.error" resultproperty="git.result">
+                                    <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
+                                </exec>
+                                <condition property="build.commit" value="${git.output}" else="unknown">
+                                    <equals arg1="${git.result}" arg2="0"/>
+                                </condition>
+                                <echo file="${project.build.outputDirectory}/io/fencegate/app/commit.txt" message="${build.commit}"/>
+                            </target>
+                        </configuration>
+                    </execution>
                     <execution>
                         <id>completion</id>
                         <phase>package</phase>

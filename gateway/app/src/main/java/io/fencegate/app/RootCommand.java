@@ -4,6 +4,9 @@ import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.ValueSyntax;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -56,7 +59,7 @@ public abstract class RootCommand implements Callable<Integer> {
             NativeDirectory.choose(terminal.environment());
             final CommandLine commandLine = commands.get();
             commandLine.getCommandSpec().versionProvider(new VersionProvider());
-            return commandLine
+            final int exitCode = commandLine
                     .registerConverter(Path.class, new PathConverter())
                     .setExpandAtFiles(false)
                     .setOut(terminal.outWriter())
@@ -64,8 +67,21 @@ public abstract class RootCommand implements Callable<Integer> {
                     .setParameterExceptionHandler(failures)
                     .setExecutionExceptionHandler(failures)
                     .execute(args);
+            if (exitCode == 0 && commandLine.isVersionHelpRequested() && !commandLine.isUsageHelpRequested()) {
+                // Programs read standard output as a single line.
+                commandLine.getErr().println("commit " + commit());
+                commandLine.getErr().flush();
+            }
+            return exitCode;
         } catch (final Throwable unexpected) {
             return failures.report(unexpected, false);
+        }
+    }
+
+    /** Returns the commit that the build recorded when it packaged this class. */
+    private static String commit() throws IOException {
+        try (InputStream recorded = RootCommand.class.getResourceAsStream("commit.txt")) {
+            return recorded == null ? "unknown" : new String(recorded.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

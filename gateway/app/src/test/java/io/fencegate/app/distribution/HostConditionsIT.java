@@ -34,7 +34,17 @@ class HostConditionsIT {
 
     @Test
     void theVersionIsPrinted() throws Exception {
-        assertEquals("fencegate " + System.getProperty("distribution.version") + "\n", run("fencegate --version"));
+        assertEquals(
+                "fencegate " + System.getProperty("distribution.version") + "\n",
+                run("fencegate --version 2>/dev/null"));
+    }
+
+    @Test
+    void theCommitIsPrintedToStandardError() throws Exception {
+        final Path git = Path.of(System.getProperty("root.directory"), ".git");
+        final String head = run("git --git-dir='" + git + "' rev-parse HEAD 2>/dev/null || echo unknown");
+        assertEquals(
+                "commit " + head, run("fencegate --version 2>&1 >/dev/null").replace("-dirty", ""));
     }
 
     @Test
@@ -46,23 +56,23 @@ class HostConditionsIT {
     @Tag("full")
     void aWorldReadableSecretNeedsTheOverride() throws Exception {
         assertEquals("2\nalice\n", run("""
-        fencegate credentials users add alice >&2
-        chmod 644 users
-        fencegate credentials users || echo $?
-        FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true fencegate credentials users
-        """));
+            fencegate credentials users add alice >&2
+            chmod 644 users
+            fencegate credentials users || echo $?
+            FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true fencegate credentials users
+            """));
     }
 
     @Test
     @Tag("full")
     void aTildeIsTheHomeDirectoryUnlessTheLiteralPathExists() throws Exception {
         assertEquals("alice\n", run("""
-        mkdir home
-        fencegate credentials '~/users' add alice >&2
-        test -f home/users
-        mv home './~'
-        fencegate credentials '~/users'
-        """));
+            mkdir home
+            fencegate credentials '~/users' add alice >&2
+            test -f home/users
+            mv home './~'
+            fencegate credentials '~/users'
+            """));
     }
 
     @Test
@@ -70,16 +80,16 @@ class HostConditionsIT {
     void itServesWithANoexecTemporaryDirectory() throws Exception {
         assumeNamespace("-m");
         assertEquals("one\n", run("""
-        mkdir home
-        mount -t tmpfs -o noexec none home
-        cd home
-        export FENCEGATE_JVM_ARGS="-Djava.io.tmpdir=$HOME -Duser.home=$HOME"
-        serve up --nodes 1
-        printf 'one\\r\\n' | fencegate lock orders -- fencegate write orders >&2
-        fencegate read orders --all
-        cd ..
-        ! grep -i native log
-        """, "unshare", "-m"));
+            mkdir home
+            mount -t tmpfs -o noexec none home
+            cd home
+            export FENCEGATE_JVM_ARGS="-Djava.io.tmpdir=$HOME -Duser.home=$HOME"
+            serve up --nodes 1
+            printf 'one\\r\\n' | fencegate lock orders -- fencegate write orders >&2
+            fencegate read orders --all
+            cd ..
+            ! grep -i native log
+            """, "unshare", "-m"));
     }
 
     @Test
@@ -88,29 +98,29 @@ class HostConditionsIT {
         assumeNamespace("-n");
         assumeTrue(Tool.exists("ip") && Files.exists(Path.of("/proc/net/if_inet6")), "SKIPPED: needs ip and IPv6");
         assertEquals("one\n", run("""
-        ip link set lo up
-        serve sequencer --node 0 --set 'sequencer.members=[::1]:9000'
-        serve driver
-        serve gateway --floor 0 --set 'gateway.udp.requests=[::1]:9100' --set 'gateway.udp.answers=[::1]:9101'
-        cat >client <<END
-        client.sequencer.endpoints=0=[::1]:9000
-        client.sequencer.egress=aeron:udp?endpoint=[::1]:0
-        client.gateway.channel=aeron:udp?endpoint=[::1]:9100|control=[::1]:9101
-        END
-        export XDG_STATE_HOME="$PWD/elsewhere"
-        echo one | fencegate lock orders --config client -- fencegate write orders --config client >&2
-        fencegate read orders --all --config client
-        """, "unshare", "-n"));
+            ip link set lo up
+            serve sequencer --node 0 --set 'sequencer.members=[::1]:9000'
+            serve driver
+            serve gateway --floor 0 --set 'gateway.udp.requests=[::1]:9100' --set 'gateway.udp.answers=[::1]:9101'
+            cat >client <<END
+            client.sequencer.endpoints=0=[::1]:9000
+            client.sequencer.egress=aeron:udp?endpoint=[::1]:0
+            client.gateway.channel=aeron:udp?endpoint=[::1]:9100|control=[::1]:9101
+            END
+            export XDG_STATE_HOME="$PWD/elsewhere"
+            echo one | fencegate lock orders --config client -- fencegate write orders --config client >&2
+            fencegate read orders --all --config client
+            """, "unshare", "-n"));
     }
 
     @Test
     @Tag("full")
     void aServerThatRunsOutOfHeapFreesItsSharedMemory() throws Exception {
         assertEquals("3\n", run("""
-        mkdir memory
-        FENCEGATE_JVM_ARGS='-Xms12m -Xmx12m' fencegate up --set "memory.directory=$PWD/memory" >&2 || echo $?
-        ls memory
-        """));
+            mkdir memory
+            FENCEGATE_JVM_ARGS='-Xms12m -Xmx12m' fencegate up --set "memory.directory=$PWD/memory" >&2 || echo $?
+            ls memory
+            """));
     }
 
     @Test
@@ -118,11 +128,11 @@ class HostConditionsIT {
     void aReadOnlyDirectoryIsReportedWithTheRemedy() throws Exception {
         assumeNamespace("-m");
         assertEquals("2\n", run("""
-        mkdir volume
-        mount -t tmpfs -o ro none volume
-        INVOCATION_ID=1 fencegate up --nodes 1 --set "journal.directory=$PWD/volume/journal" || echo $?
-        grep -q 'volume/journal.*ReadWritePaths=' log
-        """, "unshare", "-m"));
+            mkdir volume
+            mount -t tmpfs -o ro none volume
+            INVOCATION_ID=1 fencegate up --nodes 1 --set "journal.directory=$PWD/volume/journal" || echo $?
+            grep -q 'volume/journal.*ReadWritePaths=' log
+            """, "unshare", "-m"));
     }
 
     private void assumeNamespace(final String kind) throws Exception {
