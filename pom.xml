@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.fencegate</groupId>
@@ -8,14 +8,27 @@
     <packaging>pom</packaging>
     <name>Fencegate</name>
     <description>A fencing gateway: grants leases, enforces fencing tokens, proves it from a journal.</description>
+    <url>${home.url}</url>
     <licenses>
         <license>
             <name>Apache-2.0</name>
             <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
         </license>
     </licenses>
+    <developers>
+        <developer>
+            <name>The Fencegate project</name>
+            <url>${home.url}</url>
+        </developer>
+    </developers>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${home.git}</connection>
+        <developerConnection>scm:git:${home.git}</developerConnection>
+        <url>${home.url}</url>
+    </scm>
 
     <modules>
+        <module>gateway/bom</module>
         <module>codecs</module>
         <module>gateway/testsupport</module>
         <module>tuning</module>
@@ -43,6 +56,12 @@
         <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>17</maven.compiler.release>
         <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
+
+        <!-- Placeholders in a reserved domain: the project has no public home yet. See docs/maven.md. -->
+        <home.url>https://fencegate.invalid</home.url>
+        <home.git>https://fencegate.invalid/fencegate.git</home.git>
+        <!-- A module without public API sets this to "package", and gets a javadoc jar that says so. -->
+        <no-api.phase>none</no-api.phase>
 
         <!-- Every version of the build stands here, and nowhere else. -->
         <!-- Aeron: transport (client, driver), replicated log (archive, cluster); never aeron-all, which bundles an older Agrona. -->
@@ -143,6 +162,8 @@
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
         <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+        <!-- flatten-maven-plugin: publishes the BOM without this parent's versions. -->
+        <flatten-maven-plugin.version>1.7.3</flatten-maven-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
 
         <!-- What Aeron, Agrona and Chronicle need of the JVM stands in one file, shared by tests, launcher and benchmarks. -->
@@ -463,6 +484,14 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>${maven-jar-plugin.version}</version>
+                    <configuration>
+                        <archive>
+                            <manifestEntries>
+                                <!-- A module's directory has the name of its package. -->
+                                <Automatic-Module-Name>io.fencegate.${project.basedir.name}</Automatic-Module-Name>
+                            </manifestEntries>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -622,8 +651,27 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.spring</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.spring,io.fencegate.spring.test</arg>
                                     </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- Maven Central wants a javadoc jar beside every jar. -->
+                                <id>no-api</id>
+                                <phase>${no-api.phase}</phase>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                                <configuration>
+                                    <classifier>javadoc</classifier>
+                                    <classesDirectory>${root.directory}/.mvn/no-api</classesDirectory>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
                                 </configuration>
                             </execution>
                         </executions>
@@ -667,6 +715,7 @@
                                 <include>io/fencegate/micrometer/*.java</include>
                                 <include>io/fencegate/shedlock/*.java</include>
                                 <include>io/fencegate/spring/*.java</include>
+                                <include>io/fencegate/spring/test/*.java</include>
                                 <include>io/fencegate/client/external/*.java</include>
                                 <include>io/fencegate/client/file/*.java</include>
                                 <include>io/fencegate/core/fence/GatewayScope.java</include>

@@ -13,6 +13,10 @@
     <name>Fencegate :: benchmarks</name>
     <description>Benchmarks and comparisons with other systems</description>
 
+    <properties>
+        <maven.deploy.skip>true</maven.deploy.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>

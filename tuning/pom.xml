@@ -16,6 +16,7 @@
     <properties>
         <!-- These tests only compute, so a second JVM would only add its start-up. -->
         <test.forks>1</test.forks>
+        <no-api.phase>package</no-api.phase>
     </properties>
 
     <dependencies>

@@ -16,6 +16,7 @@
     <properties>
         <!-- One more than elsewhere: little is tested beside this module, and its tests often wait for a server. -->
         <test.forks>3</test.forks>
+        <no-api.phase>package</no-api.phase>
     </properties>
 
     <dependencies>

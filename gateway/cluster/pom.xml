@@ -13,6 +13,10 @@
     <name>Fencegate :: cluster</name>
     <description>Hosts a replicated service on Aeron Cluster</description>
 
+    <properties>
+        <no-api.phase>package</no-api.phase>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>

@@ -36,6 +36,23 @@
             <artifactId>jetcd-core</artifactId>
             <version>${jetcd.version}</version>
         </dependency>
+        <!-- Applications do not inherit dependencyManagement. These four bring the rest of Netty, nearer than jetcd does. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http2</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http3</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-handler-proxy</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-resolver-dns</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-testkit</artifactId>

@@ -13,6 +13,10 @@
     <name>Fencegate :: proxy</name>
     <description>A server that offers locks and logs to any Redis client</description>
 
+    <properties>
+        <no-api.phase>package</no-api.phase>
+    </properties>
+
     <dependencyManagement>
         <dependencies>
             <dependency>

@@ -16,6 +16,7 @@
     <properties>
         <!-- One more than elsewhere: these tests mostly wait for elections, and the next module waits for them. -->
         <test.forks>3</test.forks>
+        <no-api.phase>package</no-api.phase>
     </properties>
 
     <dependencies>

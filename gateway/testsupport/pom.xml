@@ -13,6 +13,10 @@
     <name>Fencegate :: test support</name>
     <description>Code that the tests of several modules share; not shipped</description>
 
+    <properties>
+        <maven.deploy.skip>true</maven.deploy.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.agrona</groupId>

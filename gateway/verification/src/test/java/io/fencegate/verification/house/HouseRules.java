@@ -25,6 +25,7 @@ final class HouseRules {
 
     /** Each module, and the packages of other modules that it may name. */
     static final Map<String, Set<String>> MODULES = new TreeMap<>(Map.ofEntries(
+            Map.entry("bom", Set.of()),
             Map.entry("codecs", Set.of()),
             Map.entry("core", Set.of()),
             Map.entry("tuning", Set.of()),
