@@ -1,0 +1,83 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+
+    <groupId>com.example</groupId>
+    <artifactId>consumer</artifactId>
+    <version>1.0</version>
+    <description>Each profile is one way in which an application depends on Fencegate</description>
+
+    <properties>
+        <fencegate.version>0.1.0-SNAPSHOT</fencegate.version>
+    </properties>
+
+    <build>
+        <plugins>
+            <plugin>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <version>3.11.0</version>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <id>client</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-client</artifactId>
+                    <version>${fencegate.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>etcd</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-etcd</artifactId>
+                    <version>${fencegate.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>zookeeper</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-zookeeper</artifactId>
+                    <version>${fencegate.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>bom</id>
+            <dependencyManagement>
+                <dependencies>
+                    <dependency>
+                        <groupId>io.fencegate</groupId>
+                        <artifactId>fencegate-bom</artifactId>
+                        <version>${fencegate.version}</version>
+                        <type>pom</type>
+                        <scope>import</scope>
+                    </dependency>
+                </dependencies>
+            </dependencyManagement>
+            <dependencies>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-zookeeper</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-etcd</artifactId>
+                </dependency>
+                <dependency>
+                    <groupId>io.fencegate</groupId>
+                    <artifactId>fencegate-testkit</artifactId>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
+</project>
