@@ -1,0 +1,2 @@
+/** Public API: a ShedLock provider whose jobs can make fenced writes. */
+package io.fencegate.shedlock;
