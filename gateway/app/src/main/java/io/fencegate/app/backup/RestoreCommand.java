@@ -17,16 +17,21 @@ import io.fencegate.app.launch.StoppedSequencer;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalRestore;
+import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.storage.PartitionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -96,6 +101,7 @@ public final class RestoreCommand extends ClientCommand {
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
         try {
             final JournalRestore restore = JournalRestore.prepare(backup, journal);
+            requireSamePartition(restore.backup(), settings.get(Settings.GATEWAY_PARTITION));
             if (floorText == null) {
                 acquireFloor(settings, PartitionDirectories.outerOf(directory));
             }
@@ -132,6 +138,21 @@ public final class RestoreCommand extends ClientCommand {
         floor = grant.token();
         client.offerRelease(grant);
         return ExitCode.DONE.code();
+    }
+
+    /** A backup from before a split, with fewer partitions, is accepted, because it can be split again. */
+    private static void requireSamePartition(final Path chosen, final Partition configured) throws IOException {
+        final Path file = Backups.journalOf(chosen).resolve(PartitionFile.NAME);
+        if (configured.equals(Partition.WHOLE) || Files.notExists(file)) {
+            return;
+        }
+        final String stored = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        if (stored.endsWith("/" + configured.count()) && !stored.equals(configured.toString())) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition=" + stored
+                            + " gateway.partition=" + configured + "; name this partition's backup");
+        }
     }
 
     private void acquireFloor(final Configuration settings, final Path directory) {
