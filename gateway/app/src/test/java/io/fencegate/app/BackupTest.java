@@ -77,13 +77,29 @@ class BackupTest {
 
         final InProcess drawn = InProcess.run("timeline", backups.toString(), out);
         assertEquals(InProcess.run("timeline", journal.toString(), out).out(), drawn.out(), drawn.err());
-        assertTrue(drawn.err().contains("only the newest backup: backup=" + backups.resolve("backup-000002")));
+        assertTrue(drawn.err().contains("the newest backup: backup=" + backups.resolve("backup-000002")));
         assertEquals(
                 InProcess.run("audit", journal.toString()).out(),
                 InProcess.run("audit", backups.toString()).out());
 
         Files.writeString(backups.resolve("backup-000002/manifest"), "fencegate-backup 1");
         assertEquals(4, InProcess.run("timeline", backups.toString(), out).exitCode());
+    }
+
+    @Test
+    void restoreRefusesTheBackupOfAnotherPartition() throws IOException {
+        Files.writeString(journal.resolve("partition"), "1/2\n");
+        assertEquals(0, backUp().exitCode());
+        final Path target = backups.resolveSibling("restored");
+
+        final InProcess refused = InProcess.run(
+                "restore", backups.toString(), "--floor=9", "--dir=" + target, "--set=gateway.partition=0/2");
+        assertEquals(2, refused.exitCode(), refused.err());
+        assertTrue(refused.err().contains("partition=1/2 gateway.partition=0/2"), refused.err());
+        assertFalse(Files.exists(target.resolve("journal")));
+        final InProcess restored = InProcess.run(
+                "restore", backups.toString(), "--floor=9", "--dir=" + target, "--set=gateway.partition=1/2");
+        assertEquals(0, restored.exitCode(), restored.err());
     }
 
     private InProcess backUp(final String... options) {

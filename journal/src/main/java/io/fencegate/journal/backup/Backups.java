@@ -3,6 +3,7 @@ package io.fencegate.journal.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -67,6 +68,16 @@ public record Backups(Path root) {
     /** Returns the directory of the newest backup, if there is one. */
     public Optional<Path> newest() throws IOException {
         return Optional.of(lastNumber()).filter(number -> number > 0).map(this::numbered);
+    }
+
+    /** Returns the directories of all finished backups, the newest first. */
+    public List<Path> newestFirst() throws IOException {
+        return names().stream()
+                .filter(name -> name.matches(NUMBERED))
+                .map(name -> Integer.valueOf(name.substring(PREFIX.length())))
+                .sorted(Comparator.reverseOrder())
+                .map(this::numbered)
+                .toList();
     }
 
     /** Returns the directory for the next backup, which does not exist yet. */

@@ -43,17 +43,18 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restore a gateway's journal from a backup.",
-            "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token floor, so"
-                    + " that no earlier token is accepted again. The floor is a new token from the sequencer. If"
-                    + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost."
+            "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token"
+                + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
+                + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate restore /backup/fencegate --dir /var/lib/fencegate",
             "",
-            "Exit codes: 0 restored; 1 the sequencer refused the lease; 2 invalid usage, no backup, a journal is in the way, the"
-                    + " floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is incomplete or damaged."
+            "Exit codes: 0 restored; 1 the sequencer refused the lease; 2 invalid usage, no backup, a journal is in"
+                    + " the way, the floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is"
+                    + " incomplete or damaged."
         })
 public final class RestoreCommand extends ClientCommand {
     private static final Duration TTL = Duration.ofSeconds(1);
@@ -146,12 +147,13 @@ public final class RestoreCommand extends ClientCommand {
         if (configured.equals(Partition.WHOLE) || Files.notExists(file)) {
             return;
         }
-        final String stored = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        final String stored =
+                Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         if (stored.endsWith("/" + configured.count()) && !stored.equals(configured.toString())) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition=" + stored
-                            + " gateway.partition=" + configured + "; name this partition's backup");
+                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition="
+                            + stored + " gateway.partition=" + configured + "; name this partition's backup");
         }
     }
 

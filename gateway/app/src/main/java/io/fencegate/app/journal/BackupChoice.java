@@ -11,11 +11,9 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/**
- * Internal: picks the journal to read where the directory may be a target of {@code fencegate backup}. Backups are
- * never joined, because after a restore two of them can hold different records at the same position.
- */
+/** Internal: picks the journal to read where the directory may be a target of {@code fencegate backup}. */
 public final class BackupChoice {
     private BackupChoice() {}
 
@@ -24,27 +22,40 @@ public final class BackupChoice {
      * {@link JournalChoice#longest} does.
      */
     public static Path journalOf(final Path directory, final Terminal terminal) {
-        final Backups backups = new Backups(directory);
+        final List<Path> backups = newestFirst(directory);
         try {
-            final boolean isTarget = Files.isDirectory(directory)
-                    && Files.isReadable(directory)
-                    && !backups.isOneBackup()
-                    && (backups.isSeries() || backups.newest().isPresent());
-            return isTarget ? newest(backups, terminal) : JournalChoice.longest(directory, terminal);
+            return backups.isEmpty() ? JournalChoice.longest(directory, terminal) : checked(backups.get(0), terminal);
         } catch (final IOException failed) {
-            throw new CommandException(
-                    ExitCode.USAGE, "cannot read the backups: dir=" + directory + " reason=" + Failures.reason(failed));
+            throw unreadable(directory, failed);
         }
     }
 
-    private static Path newest(final Backups backups, final Terminal terminal) throws IOException {
-        final Path backup = backups.newest()
-                .orElseThrow(() ->
-                        new CommandException(ExitCode.USAGE, "there is no finished backup: dir=" + backups.root()));
+    /** Returns the finished backups in a directory of backups, and none for any other directory. */
+    public static List<Path> newestFirst(final Path directory) {
+        final Backups backups = new Backups(directory);
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory) || backups.isOneBackup()) {
+            return List.of();
+        }
+        try {
+            final List<Path> finished = backups.newestFirst();
+            if (finished.isEmpty() && backups.isSeries()) {
+                throw new CommandException(ExitCode.USAGE, "there is no finished backup: dir=" + directory);
+            }
+            return finished;
+        } catch (final IOException failed) {
+            throw unreadable(directory, failed);
+        }
+    }
+
+    private static CommandException unreadable(final Path directory, final IOException failed) {
+        return new CommandException(
+                ExitCode.USAGE, "cannot read the backups: dir=" + directory + " reason=" + Failures.reason(failed));
+    }
+
+    private static Path checked(final Path backup, final Terminal terminal) throws IOException {
         try {
             final long position = Manifest.read(backup).position();
-            terminal.printNotice("reading only the newest backup: backup=" + backup + " position=" + position
-                    + "; for records that retention removed before it, name an earlier backup");
+            terminal.printNotice("reading the newest backup: backup=" + backup + " position=" + position);
             JournalBackup.checkManifest(Backups.journalOf(backup));
             return Backups.journalOf(backup);
         } catch (final JournalCorruptException broken) {

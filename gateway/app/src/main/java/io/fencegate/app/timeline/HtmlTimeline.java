@@ -34,6 +34,7 @@ final class HtmlTimeline {
         // Without a "<", no name can end the script element.
         final String data = json.append('}').toString().replace("<", "\\u003c");
         return resource("timeline.html")
+                .replace("/*WARNING*/", timeline.warning())
                 .replace("/*SCRIPT*/", resource("timeline.js"))
                 .replace("/*DATA*/", data);
     }

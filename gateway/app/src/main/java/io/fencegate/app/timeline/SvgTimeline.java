@@ -24,7 +24,7 @@ final class SvgTimeline {
     private static final double CHARACTER_WIDTH = 7.5;
     private static final String STYLE =
             "text{font:12px sans-serif;fill:#1c2430}.axis{fill:#566070;text-anchor:middle}.grid{stroke:#dde2e8}"
-                    + ".tenure{fill:#cfe0f5;stroke:#5b8cc9}.write{fill:#14467f}.refusal{fill:#d01c1c;stroke:#fff}.reason{fill:#b01212;font-weight:bold}";
+                + ".tenure{fill:#cfe0f5;stroke:#5b8cc9}.write{fill:#14467f}.refusal{fill:#d01c1c;stroke:#fff}.reason{fill:#b01212;font-weight:bold}";
 
     private final StringBuilder svg = new StringBuilder();
     private final Map<Integer, Integer> tops = new HashMap<>();
@@ -52,10 +52,14 @@ final class SvgTimeline {
     private String draw() {
         final int height = TOP + lanes.size() * laneHeight + 10;
         add(
-                "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d %2$d'><style>%s</style>",
+                "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' viewBox='0 0 %1$d"
+                        + " %2$d'><style>%s</style>",
                 WIDTH, height, STYLE);
         add("<rect width='%d' height='%d' fill='#fff'/>", WIDTH, height);
         drawLegend();
+        if (!timeline.warning().isEmpty()) {
+            add("<text class='reason' x='10' y='40'>%s</text>", timeline.warning());
+        }
         drawAxis(height);
         for (final int lane : lanes) {
             final int top = TOP + tops.size() * laneHeight;
@@ -85,7 +89,8 @@ final class SvgTimeline {
                 "<rect class='tenure' x='10' y='12' width='24' height='12'/><text x='40' y='22'>tenure (%d)</text>",
                 Timeline.count(timeline.tenures));
         add(
-                "<rect class='write' x='190' y='12' width='3' height='12'/><text x='200' y='22'>accepted write (%d)</text>",
+                "<rect class='write' x='190' y='12' width='3' height='12'/><text x='200' y='22'>accepted write"
+                        + " (%d)</text>",
                 Timeline.count(timeline.writes));
         add(
                 "<path class='refusal' d='M400 10l8 8-8 8-8-8z'/><text x='414' y='22'>refused (%d)</text>",

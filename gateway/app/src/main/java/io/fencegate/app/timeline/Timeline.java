@@ -18,6 +18,7 @@ final class Timeline {
     long firstNs = Long.MAX_VALUE;
     long lastNs = Long.MIN_VALUE;
     long records;
+    long positionFirst = 1;
 
     Timeline(final int tenuresMax, final int writesMax, final int refusalsMax) {
         tenures = new Layer(tenuresMax);
@@ -40,6 +41,11 @@ final class Timeline {
                 : Stream.concat(refusals.items().stream().map(item -> item.lane), all.stream())
                         .distinct()
                         .toList();
+    }
+
+    /** Returns the warning that a drawing shows if the start of the history is missing, or else an empty string. */
+    String warning() {
+        return positionFirst > 1 ? "Incomplete: no records before position " + positionFirst + "." : "";
     }
 
     boolean isMerged() {

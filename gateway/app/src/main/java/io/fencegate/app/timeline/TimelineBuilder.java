@@ -23,9 +23,9 @@ final class TimelineBuilder implements RecordHandler {
 
     private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
     private final Timeline timeline;
-    private final JournalReader reader;
+    private JournalReader reader;
     private final TimeOptions times;
-    private final Path journal;
+    private Path journal;
     private EarlierFences earlier;
 
     /** The current tenures of consecutive handles; a token of 0 means none. */
@@ -36,11 +36,15 @@ final class TimelineBuilder implements RecordHandler {
         private final short[] resources = new short[PAGE_LENGTH];
     }
 
-    TimelineBuilder(final Timeline timeline, final JournalReader reader, final TimeOptions times, final Path journal) {
+    TimelineBuilder(final Timeline timeline, final TimeOptions times) {
         this.timeline = timeline;
-        this.reader = reader;
         this.times = times;
-        this.journal = journal;
+    }
+
+    /** Sets where the next records come from. They must continue the same history. */
+    void readFrom(final JournalReader nextReader, final Path nextJournal) {
+        reader = nextReader;
+        journal = nextJournal;
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -59,8 +59,7 @@ public final class TimelineCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "DIR",
             description =
-                    "Journal directory, the data directory that contains it, a backup, or a directory of backups for"
-                            + " the newest.")
+                    "Journal directory, the data directory that contains it, a backup, or a directory of backups.")
     private Path directory;
 
     @Option(
@@ -89,7 +88,7 @@ public final class TimelineCommand implements Callable<Integer> {
         }
         times.parse();
         final Timeline timeline = isSvg ? SvgTimeline.newTimeline() : HtmlTimeline.newTimeline();
-        read(BackupChoice.journalOf(directory, terminal), timeline);
+        read(timeline);
         final int holders = timeline.usedLanes().size();
         if (holders == 0) {
             throw new CommandException(
@@ -108,16 +107,29 @@ public final class TimelineCommand implements Callable<Integer> {
                                 .put("records", timeline.records)
                                 .put("holders", holders)
                                 .put("refusals", refusals)
+                                .put("positionFirst", timeline.positionFirst)
                                 .toString()
                         : "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
                                 + refusals);
         return ExitCode.DONE.code();
     }
 
-    private void read(final Path journal, final Timeline timeline) {
-        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + journal);
+    private void read(final Timeline timeline) {
+        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + directory);
         try {
-            times.positions(journal).ifPresent(positions -> read(journal, positions, timeline));
+            final List<History.Part> parts = History.of(directory, terminal);
+            timeline.positionFirst = parts.get(0).first();
+            if (timeline.positionFirst > 1) {
+                terminal.printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
+            }
+            final TimelineBuilder builder = new TimelineBuilder(timeline, times);
+            for (final History.Part part : parts) {
+                times.positions(part.journal())
+                        .filter(found -> found.first() <= part.last())
+                        .map(found -> new Positions(found.first(), Math.min(found.last(), part.last())))
+                        .ifPresent(positions -> read(part.journal(), positions, builder));
+            }
+            builder.finish();
         } catch (final JournalForeignException invalid) {
             throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
@@ -131,20 +143,16 @@ public final class TimelineCommand implements Callable<Integer> {
         }
     }
 
-    private void read(final Path journal, final Positions positions, final Timeline timeline) {
+    private void read(final Path journal, final Positions positions, final TimelineBuilder builder) {
         final Replay replay = Replay.of(journal).positions(positions.first(), positions.last());
         try (JournalReader reader = (resource == null ? replay : replay.resource(resource)).open()) {
-            if (positions.first() < reader.positionFirst()) {
-                terminal.printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
-            }
-            final TimelineBuilder builder = new TimelineBuilder(timeline, reader, times, journal);
+            builder.readFrom(reader, journal);
             int polled;
             do {
                 polled = reader.poll(builder, POLL_LIMIT);
             } while (polled == POLL_LIMIT);
             // Only an empty poll reports damage at the end.
             reader.poll(builder, POLL_LIMIT);
-            builder.finish();
         }
     }
 
