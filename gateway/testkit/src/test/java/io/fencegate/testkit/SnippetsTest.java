@@ -18,7 +18,15 @@ class SnippetsTest {
     private static final Pattern SNIPPET = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/client.md", "docs/first-project.md", "docs/logs.md", "docs/testkit.md"})
+    @ValueSource(
+            strings = {
+                "README.md",
+                "docs/client.md",
+                "docs/first-project.md",
+                "docs/logs.md",
+                "docs/recipes.md",
+                "docs/testkit.md"
+            })
     void everySnippetComesFromAnExample(final String page) throws IOException {
         final StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(ROOT.resolve("docs/examples/src"))) {
