@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a gateway's journal from a backup.",
             "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token"
-                + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
-                + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost."
+                    + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
+                    + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost."
         },
         footer = {
             "",

@@ -24,7 +24,7 @@ final class SvgTimeline {
     private static final double CHARACTER_WIDTH = 7.5;
     private static final String STYLE =
             "text{font:12px sans-serif;fill:#1c2430}.axis{fill:#566070;text-anchor:middle}.grid{stroke:#dde2e8}"
-                + ".tenure{fill:#cfe0f5;stroke:#5b8cc9}.write{fill:#14467f}.refusal{fill:#d01c1c;stroke:#fff}.reason{fill:#b01212;font-weight:bold}";
+                    + ".tenure{fill:#cfe0f5;stroke:#5b8cc9}.write{fill:#14467f}.refusal{fill:#d01c1c;stroke:#fff}.reason{fill:#b01212;font-weight:bold}";
 
     private final StringBuilder svg = new StringBuilder();
     private final Map<Integer, Integer> tops = new HashMap<>();
