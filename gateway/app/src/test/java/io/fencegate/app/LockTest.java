@@ -156,6 +156,42 @@ class LockTest {
     }
 
     @Test
+    void aRevokeDuringTheWaitForTheMinimumLeavesTheProgramsExitCode() throws Exception {
+        try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "10s")) {
+            assertEquals("ran", lock.line(), lock.err());
+            Await.slowlyUntil(() -> waitsForMinimum(lock), () -> "the wait for the minimum");
+            assertEquals(0, call("revoke", "waiting").exitCode());
+
+            assertEquals(7, lock.awaitExit(), lock.err());
+            assertTrue(lock.err().contains("the lease ended after CMD exited"), lock.err());
+            assertTrue(lock.err().contains("end=REVOKED"), lock.err());
+        }
+    }
+
+    /** The wait prints nothing, so only the stack shows it. */
+    private static boolean waitsForMinimum(final Spawned lock) throws IOException, InterruptedException {
+        final Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        final Process dump = new ProcessBuilder(jcmd.toString(), Long.toString(lock.pid()), "Thread.print")
+                .redirectErrorStream(true)
+                .start();
+        final String stacks = new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, dump.waitFor(), stacks);
+        return stacks.matches("(?s).*parkNanos\\S*\\s+at \\S+\\.MinimumHold\\..*");
+    }
+
+    @Test
+    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits() throws Exception {
+        try (Spawned lock = lock("unnoticed", "2h", "echo up; cat", "--hold-at-least", "1h")) {
+            assertEquals("up", lock.line(), lock.err());
+            assertEquals(0, call("revoke", "unnoticed").exitCode());
+            lock.endInput();
+
+            assertEquals(1, lock.awaitExit(), lock.err());
+            assertTrue(lock.err().contains("LEASE_LOST: the lease ended before CMD exited"), lock.err());
+        }
+    }
+
+    @Test
     void signalsArePassedOn() throws Exception {
         try (Spawned terminated = lock("terminated", "30s", "trap 'exit 9' TERM; " + PATIENT);
                 Spawned interrupted = lock("interrupted", "30s", "trap 'exit 8' " + CtrlC.SIGNAL + "; " + PATIENT)) {

@@ -2,6 +2,7 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.LeaseKeeper;
 import io.fencegate.client.lease.LeaseListener;
@@ -54,6 +55,12 @@ final class KeptLease implements LeaseListener {
     @Override
     public void onLost(final LeaseLoss lost) {
         loss = lost;
+    }
+
+    /** Records a loss that a call outside the keeper has found. */
+    void onLost(final LeaseLostException lost) {
+        loss = new LeaseLoss(
+                keeper.lease().resource(), lost.ourToken(), lost.end(), lost.currentToken(), lost.currentHolder());
     }
 
     LeaseKeeper keeper() {

@@ -279,13 +279,15 @@ public final class LockCommand extends LeasingCommand {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        final boolean isHeldOn = hasEnded && minimum.holdOn(client, kept, signals);
-        if (hasEnded && !isHeldOn && outcome != ProcessTree.Outcome.SURVIVED) {
+        final MinimumHold.Outcome hold = hasEnded ? minimum.holdOn(client, kept, signals) : MinimumHold.Outcome.NONE;
+        if (hasEnded && hold != MinimumHold.Outcome.LEFT_TO_EXPIRE && outcome != ProcessTree.Outcome.SURVIVED) {
             release(client, kept);
         } else {
             kept.keeper().close();
         }
-        if (kept.isLost()) {
+        if (kept.isLost() && hold != MinimumHold.Outcome.NONE) {
+            minimum.reportLoss(kept.loss());
+        } else if (kept.isLost()) {
             throw lost(kept.loss(), hasEnded ? "before CMD exited" : "while CMD was running");
         }
         if (!hasEnded) {
@@ -339,7 +341,7 @@ public final class LockCommand extends LeasingCommand {
         try {
             release.check();
         } catch (final LeaseLostException late) {
-            kept.onLost(new LeaseLoss(name(), late.ourToken(), late.end(), late.currentToken(), late.currentHolder()));
+            kept.onLost(late);
         } catch (final FencegateException failure) {
             reportUnreleased(failure);
         }

@@ -3,7 +3,9 @@ package io.fencegate.app.lock;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.lease.Lease;
+import io.fencegate.client.session.lease.LeaseLoss;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,6 +24,18 @@ final class MinimumHold {
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** What was done for the minimum after CMD exited. */
+    enum Outcome {
+        /** Nothing: the minimum had passed, or the lease had ended. */
+        NONE,
+
+        /** The minimum has passed in a wait, and the lease is to be released. */
+        WAITED,
+
+        /** The lease must not be released. */
+        LEFT_TO_EXPIRE
+    }
+
     private final Duration minimum;
     private final Terminal terminal;
     private long endNs;
@@ -36,24 +50,47 @@ final class MinimumHold {
         endNs = System.nanoTime() + minimum.toNanos();
     }
 
-    /** Holds the lease for the rest of the minimum. Returns true if it is left to expire, and must not be released. */
-    boolean holdOn(final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
+    /** Holds the lease for the rest of the minimum. */
+    Outcome holdOn(final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
         if (remainingNs() <= 0 || kept.isLost()) {
-            return false;
+            return Outcome.NONE;
         }
         if (kept.deadlineNs() - endNs > minimum.toNanos() / EXCESS_DIVISOR) {
+            confirm(client, kept);
+            if (kept.isLost()) {
+                kept.keeper().close();
+                return Outcome.NONE;
+            }
             while (remainingNs() > 0 && !signals.hasSignal()) {
                 // Not polling the client keeps the lease from being renewed, and it already lasts long enough.
                 LockSupport.parkNanos(Math.min(remainingNs(), 20 * IDLE_NS));
             }
-            return remainingNs() > 0;
+            return remainingNs() > 0 ? Outcome.LEFT_TO_EXPIRE : Outcome.WAITED;
         }
         final Lease lease = kept.keeper().lease();
         kept.keeper().close();
         if (kept.deadlineNs() - endNs < 0) {
             renew(client, lease);
         }
-        return true;
+        return Outcome.LEFT_TO_EXPIRE;
+    }
+
+    /** Reports a loss that came too late to affect CMD. */
+    void reportLoss(final LeaseLoss loss) {
+        terminal.printNotice(
+                "the lease ended after CMD exited, during the wait for --hold-at-least, so another host may"
+                        + " run CMD too early: resource=" + loss.resource() + " end=" + loss.end());
+    }
+
+    /** The release after the wait cannot tell whether a lease ended while CMD ran. The shortest renewal now can. */
+    private static void confirm(final FencegateClient client, final KeptLease kept) {
+        try {
+            client.renew(kept.keeper().lease().grant(), Duration.ofMillis(TTL_MIN_MS));
+        } catch (final LeaseLostException lost) {
+            kept.onLost(lost);
+        } catch (final FencegateException ignored) {
+            // The lease already covers the minimum, and the release reports an outage that lasts.
+        }
     }
 
     private void renew(final FencegateClient client, final Lease lease) {
