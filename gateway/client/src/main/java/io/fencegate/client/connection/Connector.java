@@ -10,6 +10,9 @@ import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.lease.PendingDescribe;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import java.io.IOException;
@@ -37,6 +40,11 @@ final class Connector implements ClientSource {
     private volatile LocalEndpoints local;
     private volatile NotReachableException connectFailure;
     private MediaDriver driver;
+
+    /** Kept between attempts, because a driver whose clock is off shows only by a heartbeat that advances. */
+    private AeronLink driverProbe;
+
+    private String probedDirectory;
     private long checkedNs = System.nanoTime();
     private boolean isReset;
     private volatile boolean hasDriverDied;
@@ -61,7 +69,7 @@ final class Connector implements ClientSource {
         while (true) {
             try {
                 local = url.isLocal() ? LocalEndpoints.read(directory) : null;
-                final FencegateClient client = open(local);
+                final FencegateClient client = FencegateClient.connect(checkedConfig(local));
                 return needsSequencer ? awaitSequencer(client, startNs, limitNs) : client;
             } catch (final NotReachableException failure) {
                 if (isPermanent(failure) || System.nanoTime() - startNs >= timeoutNs) {
@@ -144,7 +152,9 @@ final class Connector implements ClientSource {
         }
         try {
             final LocalEndpoints found = url.isLocal() ? LocalEndpoints.read(directory) : null;
-            final FencegateClient client = open(found);
+            final ClientConfig config = checkedConfig(found);
+            checkDriver(config);
+            final FencegateClient client = FencegateClient.connect(config);
             local = found;
             isReset = false;
             connectFailure = null;
@@ -184,7 +194,7 @@ final class Connector implements ClientSource {
         }
     }
 
-    private FencegateClient open(final LocalEndpoints found) {
+    private ClientConfig checkedConfig(final LocalEndpoints found) {
         checkNamesSequencer(found);
         final String sequencer = sequencerOf(found);
         // The reply address is chosen by the route to a node, so one of them must resolve first.
@@ -195,7 +205,25 @@ final class Connector implements ClientSource {
         if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
             checkHosts(gateway, null);
         }
-        return FencegateClient.connect(config);
+        return config;
+    }
+
+    /** Throws at once if no media driver runs. A connect would wait for one, and so block every call and the close. */
+    private void checkDriver(final ClientConfig config) {
+        if (driver != null) {
+            return;
+        }
+        JvmFlags.check();
+        if (!config.aeronDirectoryName().equals(probedDirectory)) {
+            driverProbe = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs());
+            probedDirectory = config.aeronDirectoryName();
+        }
+        try {
+            driverProbe.await(new CallTimer(() -> 0), 0);
+            probedDirectory = null;
+        } finally {
+            driverProbe.close();
+        }
     }
 
     private ClientConfig config(final Optional<LocalEndpoints> found, final String sequencer) {

@@ -11,12 +11,14 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +44,43 @@ class BackgroundConnectTest {
             assertThrows(NotReachableException.class, gate.election("a")::leader);
         }
         assertInstanceOf(IllegalStateException.class, failureOf(waiting));
+    }
+
+    /** A connection that waited for the driver would do so for half an hour. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aMissingDriverBlocksNeitherCallsNorClose(final EmbeddedFencegate kit, @TempDir final Path empty) {
+        try (FencegateConnection gate = FencegateConnection.connectInBackground(withDriver(kit, empty))) {
+            awaitMissingDriver(gate);
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aWaitingAcquireSucceedsOnceTheDriverStarts(final EmbeddedFencegate kit, @TempDir final Path parent)
+            throws Exception {
+        final Path link = parent.resolve("driver");
+        try (FencegateConnection gate = FencegateConnection.connectInBackground(withDriver(kit, link))) {
+            final Future<HeldLock> waiting = gate.mutex("driven").acquireAsync();
+            awaitMissingDriver(gate);
+            Files.createSymbolicLink(link, Path.of(kit.clientConfig().aeronDirectoryName()));
+            waiting.get().write(bytes(1));
+        } finally {
+            Files.deleteIfExists(link);
+        }
+    }
+
+    private static String withDriver(final EmbeddedFencegate kit, final Path directory) {
+        return kit.udpUrl() + "&timeout=1h&aeron-dir=" + directory;
+    }
+
+    private static void awaitMissingDriver(final FencegateConnection gate) {
+        Await.until(() -> {
+            final Throwable cause = assertThrows(
+                            NotReachableException.class, () -> gate.mutex("a").tryAcquire(Duration.ZERO))
+                    .getCause();
+            return cause != null && cause.getMessage().startsWith("There is no live media driver");
+        });
     }
 
     @Test
