@@ -14,6 +14,9 @@ import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -79,6 +82,49 @@ class MinimumHoldTest {
             assertTrue(client.describe("direct").remainingMs() > HOUR.toMillis() / 2);
             assertTrue(client.describe("queued").remainingMs() > HOUR.toMillis() / 2);
         }
+    }
+
+    @Test
+    void anAcquireThatIsCancelledAfterItsGrantLeavesNoMinimum(
+            final FencegateConnection gate, final FencegateConnection other) throws Exception {
+        final CompletableFuture<Void> granted = new CompletableFuture<>();
+        final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        // An observer runs between the grant and the completion of the future.
+        gate.addObserver(new ConnectionObserver() {
+            @Override
+            public void onAcquire(final String name, final AcquireOutcome outcome, final long durationNs) {
+                granted.complete(null);
+                cancelled.join();
+            }
+        });
+        final var acquire = gate.mutex("cancelled").withMinimumHold(HOUR).acquireAsync();
+        granted.get();
+        final boolean isCancelled = acquire.cancel(false);
+        cancelled.complete(null);
+        assertTrue(isCancelled);
+        Await.until(other.lock("cancelled")::tryLock);
+    }
+
+    @Test
+    void aSkippedStageLeavesAMinimumOnlyIfAnotherStageHadTheLock(
+            final FencegateConnection gate, final FencegateConnection other) throws Exception {
+        final Executor rejecting = task -> {
+            throw new RejectedExecutionException();
+        };
+        gate.mutex("unused").withMinimumHold(HOUR).acquireAsync().thenAcceptAsync(HeldLock::close, rejecting);
+        Await.until(gate.lock("unused")::tryLock);
+
+        final var chained =
+                gate.mutex("chained").withMinimumHold(HOUR).acquireAsync().thenApply(held -> held);
+        final HeldLock used = chained.get();
+        chained.thenAcceptAsync(HeldLock::close, rejecting);
+        Await.until(() -> !used.isHeld());
+        assertFalse(other.lock("chained").tryLock());
+
+        final var closed = gate.mutex("closed").withMinimumHold(HOUR).acquireAsync();
+        closed.get().close();
+        closed.thenAcceptAsync(HeldLock::close, rejecting);
+        assertFalse(gate.lock("closed").tryLock());
     }
 
     @Test

@@ -20,13 +20,18 @@ final class AcquireFuture<T> extends CompletableFuture<T> {
     private final AtomicBoolean isDecided;
     private final AcquireFuture<?> source;
     private final Runnable withdraw;
+    private final Runnable onUnused;
     private final Consumer<Object> discard;
 
-    /** {@code discard} gets the argument of each skipped function, and releases it if it is a lock. */
-    AcquireFuture(final Runnable withdraw, final Consumer<Object> discard) {
+    /**
+     * {@code discard} gets the argument of each skipped function, and releases it if it is a lock. {@code onUnused} runs
+     * before that if the argument has passed through no earlier stage.
+     */
+    AcquireFuture(final Runnable withdraw, final Runnable onUnused, final Consumer<Object> discard) {
         this.isDecided = new AtomicBoolean();
         this.source = this;
         this.withdraw = withdraw;
+        this.onUnused = onUnused;
         this.discard = discard;
     }
 
@@ -34,6 +39,7 @@ final class AcquireFuture<T> extends CompletableFuture<T> {
         this.isDecided = source.isDecided;
         this.source = source;
         this.withdraw = source.withdraw;
+        this.onUnused = source.onUnused;
         this.discard = source.discard;
     }
 
@@ -120,10 +126,17 @@ final class AcquireFuture<T> extends CompletableFuture<T> {
         });
         stage.whenComplete((result, failure) -> {
             if (!isTaken.getAndSet(true)) {
-                super.thenAccept(discard);
+                super.thenAccept(this::onSkipped);
             }
         });
         return stage;
+    }
+
+    private void onSkipped(final T value) {
+        if (this == source) {
+            onUnused.run();
+        }
+        discard.accept(value);
     }
 
     private static <T> Function<T, Void> asFunction(final Consumer<? super T> action) {

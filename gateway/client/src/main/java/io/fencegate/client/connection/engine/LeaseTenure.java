@@ -404,6 +404,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     }
 
     @Override
+    void cancelMinimum() {
+        hasMinimum = false;
+    }
+
+    @Override
     void onClientGone(final String reason) {
         lose(reason, null);
         dispose();

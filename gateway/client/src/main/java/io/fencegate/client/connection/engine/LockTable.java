@@ -29,6 +29,9 @@ public final class LockTable implements Task {
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int SWEEP_LIMIT = 256;
 
+    /** Linked in advance, because it also runs when the heap is full. */
+    private static final Function<Waiter, Tenure> CANCEL_MINIMUM = LockTable::cancelMinimum;
+
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
     private final Queue<LockSlot> sweepOrder = new ArrayDeque<>();
@@ -84,12 +87,25 @@ public final class LockTable implements Task {
     /** Withdraws without allocating, or releases what was granted meanwhile. */
     private void abandon(final Waiter waiter) {
         if (!waiter.complete(null)) {
-            if (!waiter.isCompletedExceptionally() && waiter.join() != null) {
-                waiter.join().release();
+            final Tenure unused = loop.locked(waiter, CANCEL_MINIMUM);
+            if (unused != null) {
+                unused.release();
             }
         } else if (waiter.slot != null) {
             loop.update(waiter.slot);
         }
+    }
+
+    /**
+     * Cancels the minimum hold time of a grant that the application will never use, and returns its tenure or null. A
+     * reentrant acquire leaves the minimum of the first one, and a lock that was closed has been used.
+     */
+    private static Tenure cancelMinimum(final Waiter waiter) {
+        final Tenure tenure = waiter.isCompletedExceptionally() ? null : waiter.getNow(null);
+        if (tenure != null && tenure.waiter == waiter && tenure.holdCount() > 0) {
+            tenure.cancelMinimum();
+        }
+        return tenure;
     }
 
     /**
@@ -102,7 +118,8 @@ public final class LockTable implements Task {
             final Function<Tenure, T> value,
             final Consumer<Object> discard) {
         final Waiter waiter = new Waiter(request, waitNs > 0, null);
-        final AcquireFuture<T> future = new AcquireFuture<>(() -> updateIfWaiting(waiter, LockSlot::withdraw), discard);
+        final AcquireFuture<T> future = new AcquireFuture<>(
+                () -> updateIfWaiting(waiter, LockSlot::withdraw), () -> loop.locked(waiter, CANCEL_MINIMUM), discard);
         final Runnable delivery = () -> deliver(waiter, future, value);
         try {
             loop.update(() -> {
@@ -139,7 +156,7 @@ public final class LockTable implements Task {
         try {
             final Tenure tenure = outcomeOf(waiter);
             if (!future.deliver(value.apply(tenure)) && tenure != null) {
-                loop.update(() -> tenure.drop(tenure.latestHold()));
+                loop.update(() -> cancelMinimum(waiter).drop(tenure.latestHold()));
             }
         } catch (final OutOfMemoryError full) {
             future.completeExceptionally(full);

@@ -79,6 +79,9 @@ public abstract class Tenure {
         return false;
     }
 
+    /** Lets the release go ahead at once, because the application never got the lock. */
+    void cancelMinimum() {}
+
     /** Makes a lease without renewal last at least this long from now, and waits for the sequencer to confirm that. */
     public void extend(final Duration ttl) {
         throw notExtensible();
