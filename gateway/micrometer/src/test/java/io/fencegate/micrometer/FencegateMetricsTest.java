@@ -3,8 +3,10 @@ package io.fencegate.micrometer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.connection.ConnectionObserver;
+import io.fencegate.client.connection.FencedMutex;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
 import io.fencegate.client.connection.HeldLock;
@@ -51,6 +53,21 @@ class FencegateMetricsTest {
             assertEquals(10, registry.getMeters().size());
         }
         assertEquals(List.of(), registry.getMeters());
+    }
+
+    @Test
+    void countsAcquiresThatEndBeforeTheyAreQueued(final FencegateConnection gate) {
+        new FencegateMetrics(gate).bindTo(registry);
+        final FencedMutex mutex = gate.mutex("early");
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, mutex::acquire);
+        gate.close();
+        assertThrows(IllegalStateException.class, mutex::acquire);
+        final long failedBlocking = timed("acquire", "failed");
+        assertTrue(mutex.acquireAsync().isCompletedExceptionally());
+        assertEquals(
+                List.of(1L, 1L, 2L),
+                List.of(timed("acquire", "not_acquired"), failedBlocking, timed("acquire", "failed")));
     }
 
     @Test

@@ -66,6 +66,7 @@ public final class LockTable implements Task {
     /** Returns null if the time runs out. */
     public Tenure acquire(final LockRequest request, final long waitNs) throws InterruptedException {
         if (Thread.interrupted()) {
+            loop.observers().onAcquire(new Waiter(request, false, null), false, false);
             throw new InterruptedException();
         }
         final Waiter waiter = enqueue(request, waitNs);
@@ -136,6 +137,7 @@ public final class LockTable implements Task {
         } catch (final IllegalStateException closedOrFull) {
             // The waiter is in no slot, so the future must find nothing to withdraw.
             waiter.completeExceptionally(closedOrFull);
+            loop.observers().onAcquire(waiter, false, true);
             future.completeExceptionally(closedOrFull);
         }
         return future;
@@ -172,6 +174,7 @@ public final class LockTable implements Task {
             tenure = Futures.join(waiter);
         } catch (final OutOfMemoryError full) {
             abandon(waiter);
+            loop.observers().onAcquire(waiter, false, true);
             throw full;
         } catch (final RuntimeException failure) {
             loop.observers().onAcquire(waiter, false, true);
@@ -230,6 +233,7 @@ public final class LockTable implements Task {
             }
         } catch (final RuntimeException | Error failure) {
             abandon(waiter);
+            loop.observers().onAcquire(waiter, false, true);
             throw failure;
         }
         return waiter;
