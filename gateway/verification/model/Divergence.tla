@@ -8,13 +8,15 @@
 (* A state is its own fingerprint, so there are no collisions. Logs and    *)
 (* votes are left to Replication.tla.                                      *)
 (*                                                                         *)
+(* A follower that restarts from a snapshot of the current term has no     *)
+(* fingerprint. It confirms once a majority has. Otherwise it asks for an  *)
+(* election, which can happen here at any time.                            *)
+(*                                                                         *)
 (* `Broken` names a rule to leave out, to show that it is needed.          *)
-(* `SkipsComparison` adds a known limit: a follower that restarts from a   *)
-(* snapshot of the current term confirms without comparing.                *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
-CONSTANTS Nodes, TermsMax, SkipsComparison, Broken
+CONSTANTS Nodes, TermsMax, Broken
 
 Healthy == 0
 NoReport == [term |-> 0, differs |-> FALSE]
@@ -23,6 +25,7 @@ IsMajority(nodes) == 2 * Cardinality(nodes) > Cardinality(Nodes)
 VARIABLES
     state,          \* of each node: Healthy, or one of two diverged states
     stopped,        \* the nodes that have given up their logs, and not yet reseeded
+    restarted,      \* the followers that have no fingerprint of this term
     term,
     leader,
     report,         \* each node's latest report
@@ -32,11 +35,12 @@ VARIABLES
     acknowledged    \* the states from which a leader has responded to a client
 
 tracker == <<agreeing, differing>>
-vars == <<state, stopped, term, leader, report, tracker, confirmedTerm, acknowledged>>
+vars == <<state, stopped, restarted, term, leader, report, tracker, confirmedTerm, acknowledged>>
 
 Init ==
     /\ state \in {s \in [Nodes -> 0..2] : IsMajority({n \in Nodes : s[n] = Healthy})}
     /\ stopped = {}
+    /\ restarted = {}
     /\ term = 1
     /\ leader = CHOOSE n \in Nodes : TRUE
     /\ report = [n \in Nodes |-> NoReport]
@@ -53,6 +57,7 @@ Elect(n) ==
     /\ term < TermsMax /\ n \notin stopped
     /\ term' = term + 1
     /\ leader' = n
+    /\ restarted' = {}
     /\ IF Broken = "a new term forgets the reports"
        THEN UNCHANGED tracker
        ELSE agreeing' = {} /\ differing' = {}
@@ -61,11 +66,21 @@ Elect(n) ==
 Report(n, differs) ==
     /\ Follows(n)
     /\ report' = [report EXCEPT ![n] = [term |-> term, differs |-> differs]]
-    /\ UNCHANGED <<state, stopped, term, leader, tracker, confirmedTerm, acknowledged>>
+    /\ UNCHANGED <<state, stopped, restarted, term, leader, tracker, confirmedTerm, acknowledged>>
 
-Compare(n) == Report(n, state[n] # state[leader] /\ ~(Broken = "a follower confirms only its own fingerprint"))
+Compare(n) ==
+    /\ n \notin restarted
+    /\ Report(n, state[n] # state[leader] /\ ~(Broken = "a follower confirms only its own fingerprint"))
 
-RestartFromSnapshot(n) == SkipsComparison /\ Report(n, FALSE)
+RestartFromSnapshot(n) ==
+    /\ Follows(n)
+    /\ restarted' = restarted \cup {n}
+    /\ UNCHANGED <<state, stopped, term, leader, report, tracker, confirmedTerm, acknowledged>>
+
+ConfirmWithoutComparing(n) ==
+    /\ n \in restarted
+    /\ confirmedTerm = term \/ Broken = "a restarted follower waits for the announcement"
+    /\ Report(n, FALSE)
 
 Receive(n) ==
     /\ Follows(n) /\ report[n] # NoReport
@@ -73,26 +88,26 @@ Receive(n) ==
     /\ IF report[n].differs
        THEN differing' = differing \cup {n} /\ UNCHANGED agreeing
        ELSE agreeing' = agreeing \cup {n} /\ UNCHANGED differing
-    /\ UNCHANGED <<state, stopped, term, leader, report, confirmedTerm, acknowledged>>
+    /\ UNCHANGED <<state, stopped, restarted, term, leader, report, confirmedTerm, acknowledged>>
 
 Announce ==
     /\ Leads
     /\ IsConfirmed \/ Broken = "a leader announces only what a majority has confirmed"
     /\ confirmedTerm' = term
-    /\ UNCHANGED <<state, stopped, term, leader, report, tracker, acknowledged>>
+    /\ UNCHANGED <<state, stopped, restarted, term, leader, report, tracker, acknowledged>>
 
 Acknowledge ==
     /\ Leads
     /\ IsConfirmed \/ Broken = "a response waits for a majority"
     /\ acknowledged' = acknowledged \cup {state[leader]}
-    /\ UNCHANGED <<state, stopped, term, leader, report, tracker, confirmedTerm>>
+    /\ UNCHANGED <<state, stopped, restarted, term, leader, report, tracker, confirmedTerm>>
 
 Stop(n) ==
     /\ stopped' = stopped \cup {n}
-    /\ UNCHANGED <<state, term, leader, report, tracker, confirmedTerm, acknowledged>>
+    /\ UNCHANGED <<state, restarted, term, leader, report, tracker, confirmedTerm, acknowledged>>
 
 StopFollower(n) ==
-    /\ Follows(n) /\ state[n] # state[leader]
+    /\ Follows(n) /\ n \notin restarted /\ state[n] # state[leader]
     /\ \/ confirmedTerm = term
        \/ Broken = "a follower waits for the announcement"
        \/ Broken = "an announcement counts only in its term" /\ confirmedTerm > 0
@@ -109,12 +124,13 @@ Reseed(n) ==
     /\ Leads /\ n \in stopped
     /\ state' = [state EXCEPT ![n] = state[leader]]
     /\ stopped' = stopped \ {n}
-    /\ UNCHANGED <<term, leader, report, tracker, confirmedTerm, acknowledged>>
+    /\ UNCHANGED <<restarted, term, leader, report, tracker, confirmedTerm, acknowledged>>
 
 Next ==
     \/ Announce \/ Acknowledge \/ StopLeader
     \/ \E n \in Nodes :
-        Elect(n) \/ Compare(n) \/ RestartFromSnapshot(n) \/ Receive(n) \/ StopFollower(n) \/ Reseed(n)
+        \/ Elect(n) \/ Compare(n) \/ Receive(n) \/ StopFollower(n) \/ Reseed(n)
+        \/ RestartFromSnapshot(n) \/ ConfirmWithoutComparing(n)
 
 Spec == Init /\ [][Next]_vars
 

@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The invariants of {@code Divergence.tla} hold, and each rule is needed for one of them. */
 @Timeout(600)
@@ -33,7 +31,8 @@ class DivergenceModelTest {
             new Rule("a follower confirms only its own fingerprint", ACKNOWLEDGED),
             new Rule("a response waits for a majority", ACKNOWLEDGED),
             new Rule("a report counts only in its term", ACKNOWLEDGED),
-            new Rule("a new term forgets the reports", ACKNOWLEDGED));
+            new Rule("a new term forgets the reports", ACKNOWLEDGED),
+            new Rule("a restarted follower waits for the announcement", ACKNOWLEDGED));
 
     @TempDir
     private Path directory;
@@ -41,34 +40,23 @@ class DivergenceModelTest {
     private record Rule(String name, String invariant) {}
 
     static List<Rule> rules() {
-        return TestForm.sample(RULES, 0, 9);
+        return TestForm.sample(RULES, 0, RULES.size());
     }
 
     @Test
     void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
-        final TlcResult result = check("nothing", false, KEEP + " " + ACKNOWLEDGED + " " + CAN_STOP);
+        final TlcResult result = check("nothing", KEEP + " " + ACKNOWLEDGED + " " + CAN_STOP);
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
-        assertEquals(TestForm.IS_FULL ? 11_345 : 2_021, result.distinctStates(), result.output());
+        assertEquals(TestForm.IS_FULL ? 48_876 : 8_516, result.distinctStates(), result.output());
     }
 
     @ParameterizedTest
     @MethodSource("rules")
     void anInvariantBreaksWithoutTheRule(final Rule rule) throws IOException, InterruptedException {
-        final TlcResult result = check(rule.name(), false, rule.invariant());
+        final TlcResult result = check(rule.name(), rule.invariant());
 
         assertEquals(rule.invariant(), result.violated(), result.output());
-    }
-
-    /** The limit that docs/replication-internals.md describes. */
-    @Tag("full")
-    @ParameterizedTest
-    @ValueSource(strings = {KEEP, ACKNOWLEDGED})
-    void anInvariantBreaksIfARestartSkipsTheComparison(final String invariant)
-            throws IOException, InterruptedException {
-        final TlcResult result = check("nothing", true, invariant);
-
-        assertEquals(invariant, result.violated(), result.output());
     }
 
     @Test
@@ -76,15 +64,13 @@ class DivergenceModelTest {
         assertEquals(Tlc.rulesOf(MODULE), RULES.stream().map(Rule::name).collect(Collectors.toSet()));
     }
 
-    private TlcResult check(final String broken, final boolean skipsComparison, final String invariants)
-            throws IOException, InterruptedException {
-        final String configuration =
-                """
+    private TlcResult check(final String broken, final String invariants) throws IOException, InterruptedException {
+        final String configuration = """
                 SPECIFICATION Spec
-                CONSTANTS Nodes = {0, 1, 2} TermsMax = %d SkipsComparison = %s Broken = "%s"
+                CONSTANTS Nodes = {0, 1, 2} TermsMax = %d Broken = "%s"
                 INVARIANTS %s
                 CHECK_DEADLOCK FALSE
-                """.formatted(TestForm.IS_FULL ? 3 : 2, skipsComparison ? "TRUE" : "FALSE", broken, invariants);
+                """.formatted(TestForm.IS_FULL ? 3 : 2, broken, invariants);
         return Tlc.quick(directory, TIME_LIMIT).check(MODULE, configuration);
     }
 }
