@@ -2,6 +2,7 @@ package io.fencegate.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ConsensusModule;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,17 +34,15 @@ class FalseCommitTest {
     private static final int TAIL_MESSAGES = 30;
     private static final byte[] GARBAGE = new byte[1200];
 
+    /** Lets a follower restart before its leader gives up. */
+    private static final SequencerTimings LONG_TIMEOUT = new SequencerTimings(50, 5000, 300, 10_000, 10_000, 20);
+
+    @TempDir
+    private Path directory;
+
     private TestNetwork network;
     private SequencerTestCluster cluster;
     private TestClient client;
-
-    @BeforeEach
-    void start(@TempDir final Path directory) {
-        network = TestNetwork.open();
-        cluster = new SequencerTestCluster(directory, new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
-        cluster.startAll();
-        client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
-    }
 
     @AfterEach
     void stop() {
@@ -55,6 +53,7 @@ class FalseCommitTest {
 
     @Test
     void aGrantThatAeronCommitsWithoutAMajorityIsNotSent() {
+        start(SequencerTestCluster.TIMINGS);
         final int oldLeader = stopLeaderWithAnUnreplicatedTail();
         describe(2);
         // Sent only once, so that no repeated command is still waiting for its response.
@@ -100,6 +99,7 @@ class FalseCommitTest {
     @Test
     @Tag("full")
     void aDivergedLeaderReseedsAndTheHealthyNodesKeepTheirLogs() {
+        start(SequencerTestCluster.TIMINGS);
         final Answer before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
         assertEquals("Granted", before.kind());
         cluster.awaitReady();
@@ -140,6 +140,65 @@ class FalseCommitTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    void aFollowerThatRestartsFromASnapshotDoesNotConfirmADivergedLeader() {
+        start(LONG_TIMEOUT);
+        final Answer before = client.insist(client.commands.acquire(ANN, 1, TTL_MS, 0, "before"), 1);
+        cluster.awaitReady();
+        final int oldLeader = cluster.awaitLeader();
+        final int diverged = cluster.runningBut(oldLeader).get(0);
+        final int healthy = cluster.runningBut(oldLeader).get(1);
+        electDiverged(oldLeader, diverged, healthy);
+        restartFromSnapshot(healthy);
+
+        final int acquire = client.commands.acquire(BOB, 2, TTL_MS, 0, "undecided");
+        Await.until("the undecided acquire", () -> {
+            assertNull(client.tryInsist(acquire, 2), "only one of two nodes has the leader's state");
+            return cluster.member(healthy).counters().leases() == 2;
+        });
+
+        cluster.start(oldLeader);
+        await("a reseeding", () -> hasSetAside(diverged) || hasSetAside(oldLeader) || hasSetAside(healthy));
+        assertFalse(hasSetAside(oldLeader) || hasSetAside(healthy), "a healthy node gave up its log");
+        client.dropSession();
+        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        assertTrue(after.token() > before.token(), after::toString);
+    }
+
+    @Test
+    @Tag("full")
+    void aFollowerThatRestartsFromASnapshotConfirmsAConfirmedLeader() {
+        start(LONG_TIMEOUT);
+        describe(1);
+        cluster.awaitReady();
+        final int leader = cluster.awaitLeader();
+        final List<Integer> followers = cluster.runningBut(leader);
+        final Answer before = client.insist(client.commands.acquire(ANN, 2, TTL_MS, 0, "before"), 2);
+        restartFromSnapshot(followers.get(0));
+        cluster.awaitReady();
+        cluster.stop(followers.get(1));
+
+        final Answer after = client.insist(client.commands.acquire(BOB, 3, TTL_MS, 0, "after"), 3);
+        assertEquals(before.token() + 1, after.token(), "an election would have raised the token's term");
+    }
+
+    private void start(final SequencerTimings timings) {
+        network = TestNetwork.open();
+        final UpkeepConfig upkeep = new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000);
+        cluster = new SequencerTestCluster(directory, timings, upkeep, 1 << 30);
+        cluster.startAll();
+        client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
+    }
+
+    private void restartFromSnapshot(final int follower) {
+        final long before = cluster.member(follower).log().snapshotNewest();
+        cluster.snapshot();
+        await("the follower's snapshot", () -> cluster.member(follower).log().snapshotNewest() > before);
+        cluster.stop(follower);
+        cluster.start(follower);
+    }
+
     /** Gives a follower another state and the longer log, and stops the leader. */
     private void electDiverged(final int leader, final int diverged, final int healthy) {
         network.drop(cluster.aeronDirectory(healthy), LOG_STREAM);
@@ -152,6 +211,7 @@ class FalseCommitTest {
         network.heal();
         client.dropSession();
         assertEquals(diverged, cluster.awaitLeader());
+        await("the start of the term", () -> cluster.member(healthy).counters().positionApplied() > end);
     }
 
     private boolean hasDiverged(final int node) {

@@ -64,7 +64,12 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
 
     /** With a log budget, so that its nodes repair themselves. They are not started. */
     SequencerTestCluster(final Path directory, final UpkeepConfig upkeep, final long logBudget) {
-        this(FreePorts.find("localhost", 3), directory, TIMINGS, upkeep);
+        this(directory, TIMINGS, upkeep, logBudget);
+    }
+
+    SequencerTestCluster(
+            final Path directory, final SequencerTimings timings, final UpkeepConfig upkeep, final long logBudget) {
+        this(FreePorts.find("localhost", 3), directory, timings, upkeep);
         repair = new SelfRepair(logBudget, driver -> {});
     }
 

@@ -30,6 +30,9 @@ final class ConfirmationDescriptor {
     /** From a leader with a fingerprint: a majority has confirmed in its term, and so has that fingerprint. */
     static final int CONFIRMED_FLAG = 16;
 
+    /** From a follower: it has started from a snapshot of this term, and no majority is known to have compared. */
+    static final int CANNOT_COMPARE_FLAG = 32;
+
     private static final int FORMAT = 0x4647_0101;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int FLAGS_OFFSET = 6;

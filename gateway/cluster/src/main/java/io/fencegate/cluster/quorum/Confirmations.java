@@ -1,5 +1,6 @@
 package io.fencegate.cluster.quorum;
 
+import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CANNOT_COMPARE_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.CONFIRMED_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.DIFFERS_FLAG;
 import static io.fencegate.cluster.quorum.ConfirmationDescriptor.LEADER_FLAG;
@@ -195,7 +196,8 @@ public final class Confirmations implements LongConsumer {
         if (recorded > sentPosition || isHeartbeatDue) {
             final int flags = OFFSETS_FLAG
                     | (isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0)
-                    | (state.differsFromLeader(term) ? DIFFERS_FLAG : 0);
+                    | (state.differsFromLeader(term) ? DIFFERS_FLAG : 0)
+                    | (cannotCompare(term) ? CANNOT_COMPARE_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
                 sentPosition = recorded;
@@ -208,13 +210,20 @@ public final class Confirmations implements LongConsumer {
      * does not once the service has applied an entry of this term, and found the same fingerprint before it.
      */
     private boolean hasLeadersLog(final long term) {
-        if (checkedTerm != term) {
-            final RecordingLog.Entry entry = consensus.recordingLog().findTermEntry(term);
-            if (entry != null && state.checkedPosition() > entry.termBaseLogPosition) {
-                checkedTerm = term;
-            }
+        if (checkedTerm != term && state.mayConfirm(term, termBasePosition(term))) {
+            checkedTerm = term;
         }
         return checkedTerm == term;
+    }
+
+    private boolean cannotCompare(final long term) {
+        return checkedTerm != term && state.hasSkippedTermStart(termBasePosition(term));
+    }
+
+    /** Returns the maximum if the term is not recorded yet. */
+    private long termBasePosition(final long term) {
+        final RecordingLog.Entry entry = consensus.recordingLog().findTermEntry(term);
+        return entry == null ? Long.MAX_VALUE : entry.termBaseLogPosition;
     }
 
     /** The archive advances its counter after it has synced. Each election starts another counter. */
@@ -256,6 +265,9 @@ public final class Confirmations implements LongConsumer {
             tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
             if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
                 tracker.onDiffers(sender, logTerm);
+            }
+            if (ConfirmationDescriptor.hasFlag(buffer, offset, CANNOT_COMPARE_FLAG)) {
+                tracker.onCannotCompare(logTerm);
             }
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;

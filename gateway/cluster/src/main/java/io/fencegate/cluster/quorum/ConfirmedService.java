@@ -15,7 +15,8 @@ import org.agrona.DirectBuffer;
 /**
  * Applies {@link Confirmations} to a service that responds through cluster sessions. The leader sends a message only
  * once a majority has confirmed, in its term, the entry that caused it. A follower confirms only if its state at the
- * start of the term was the leader's. A leader or follower whose state differed from a majority's stops.
+ * start of the term was the leader's. One that starts from a later snapshot waits until a majority has compared. A
+ * leader or follower whose state differed from a majority's stops.
  *
  * <p>The service waits in the offer, so it still learns whether the client accepted each message. Confirmations arrive
  * with the reports on which Aeron commits, so there is normally nothing to wait for.
@@ -62,8 +63,7 @@ public final class ConfirmedService implements ClusteredService {
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = new ConfirmedCluster(startedCluster, this::awaitConfirmed);
         service.onStart(cluster, snapshotImage);
-        // If the snapshot is from the leader's term, the start of that term is not applied again.
-        quorum.onChecked(cluster.logPosition());
+        quorum.onRestored(cluster.logPosition());
     }
 
     @Override

@@ -13,6 +13,7 @@ public final class QuorumState {
     private volatile long confirmedLeadersTerm = QuorumTracker.NO_TERM;
     private volatile long contradictedTerm = QuorumTracker.NO_TERM;
     private volatile long joinPosition = Long.MAX_VALUE;
+    private volatile long restoredPosition;
     private volatile TermStart ownStart = TermStart.NONE;
     private volatile TermStart leadersStart = TermStart.NONE;
 
@@ -70,6 +71,29 @@ public final class QuorumState {
     /** {@return the first commit position that this member has received from its leader, or else the maximum} */
     public long joinPosition() {
         return joinPosition;
+    }
+
+    /** Notes the position of the snapshot from which a service that compares fingerprints has started. */
+    void onRestored(final long logPosition) {
+        restoredPosition = logPosition;
+    }
+
+    /**
+     * Returns whether the service has skipped the start of a term, and so has no fingerprint to compare in it.
+     *
+     * @param termBasePosition the log position at which the term starts
+     */
+    boolean hasSkippedTermStart(final long termBasePosition) {
+        return restoredPosition > termBasePosition;
+    }
+
+    /**
+     * Returns whether this follower may confirm in a term. It must have compared its state with the leader's, or, if it
+     * cannot, know that a majority has.
+     */
+    boolean mayConfirm(final long term, final long termBasePosition) {
+        return checkedPosition() > termBasePosition
+                || hasSkippedTermStart(termBasePosition) && confirmedLeadersTerm == term;
     }
 
     void onTermStart(final long term, final long fingerprint) {

@@ -96,7 +96,17 @@ public final class QuorumTracker {
         doDiffer[member] |= term != NO_TERM && logTerm == term;
     }
 
-    /** {@return whether a majority has reported that in this term, so that the leader is the one that has diverged} */
+    /**
+     * Notes that a follower has no fingerprint of {@code logTerm}. Unless a majority has already confirmed in that term,
+     * only an election lets the follower take part in the decision, so this leader becomes outdated.
+     */
+    public void onCannotCompare(final long logTerm) {
+        if (term != NO_TERM && logTerm == term && confirmedPosition() == 0) {
+            voteTermHighest = Math.max(voteTermHighest, term + 1);
+        }
+    }
+
+    /** {@return whether a majority has reported a difference in this term, so that the leader is the one that has diverged} */
     public boolean isContradicted() {
         return isMajority(doDiffer);
     }
@@ -116,12 +126,12 @@ public final class QuorumTracker {
         return true;
     }
 
-    /** {@return whether a follower knows a later term, and so can confirm nothing until there is a new election} */
+    /** {@return whether a follower can confirm nothing until there is an election, as when it knows a later term} */
     public boolean isOutdated() {
         return voteTermHighest > term;
     }
 
-    /** {@return the highest term that a follower has reported} */
+    /** {@return the highest term that a follower has reported or needs} */
     public long voteTermHighest() {
         return voteTermHighest;
     }

@@ -1,7 +1,9 @@
 package io.fencegate.cluster.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -100,6 +102,22 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
         quorum.onLeadersFingerprint(TERM, quorum.ownFingerprint(TERM));
         service.doBackgroundWork(0);
         assertEquals(TERM_POSITION, quorum.checkedPosition());
+    }
+
+    @Test
+    void aFollowerThatStartsFromASnapshotOfTheTermConfirmsOnlyOnceAMajorityHasCompared() {
+        final QuorumState restarted = new QuorumState();
+        new ConfirmedService(stub(ClusteredService.class, (name, args) -> 0), () -> 42, restarted, this)
+                .onStart(stub(Cluster.class, (name, args) -> name.equals("logPosition") ? POSITION : null), null);
+        restarted.onLeaderConfirmed(TERM - 1);
+        assertTrue(restarted.hasSkippedTermStart(TERM_POSITION));
+        assertFalse(restarted.mayConfirm(TERM, TERM_POSITION));
+
+        restarted.onLeaderConfirmed(TERM);
+        assertTrue(restarted.mayConfirm(TERM, TERM_POSITION));
+
+        restarted.onLeaderConfirmed(TERM + 1);
+        assertFalse(restarted.mayConfirm(TERM + 1, POSITION), "it has to compare in the next term");
     }
 
     @Test

@@ -30,6 +30,21 @@ class QuorumTrackerTest {
     }
 
     @Test
+    void aFollowerThatCannotCompareDeposesOnlyALeaderThatNoMajorityHasConfirmed() {
+        final QuorumTracker unconfirmed = leaderOf(3);
+        unconfirmed.onCannotCompare(1);
+        assertFalse(unconfirmed.isOutdated(), "a report counts only in its term");
+        unconfirmed.onCannotCompare(2);
+        assertTrue(unconfirmed.isOutdated());
+        assertEquals(3, unconfirmed.voteTermHighest());
+
+        final QuorumTracker confirmed = leaderOf(3);
+        confirmed.onConfirmation(1, 2, 2, 900, false);
+        confirmed.onCannotCompare(2);
+        assertFalse(confirmed.isOutdated());
+    }
+
+    @Test
     void aFollowerThatVotedInALaterTermDoesNotCountAndDeposesTheLeader() {
         final QuorumTracker tracker = leaderOf(3);
         tracker.onConfirmation(1, 2, 5, 1000, false);
