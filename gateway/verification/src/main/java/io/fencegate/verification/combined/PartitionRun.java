@@ -35,15 +35,15 @@ final class PartitionRun implements AutoCloseable {
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
             final Product product,
-            final ContentCheck contents,
+            final String aeronDirectory,
             final int index,
             final Map<String, String> settings,
             final Random random) {
         this.product = product;
-        this.contents = contents;
+        contents = new ContentCheck(product, aeronDirectory);
         this.settings = settings;
         model = new PartitionModel(index);
-        load = new WriteLoad(model, random);
+        load = new WriteLoad(model, aeronDirectory, random);
         followers = new Followers(product, model);
         product.supervisor().whileWaiting(load::check);
     }
@@ -163,11 +163,13 @@ final class PartitionRun implements AutoCloseable {
         awaitUnderFullLoad(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
     }
 
-    /** Resumes the load, and returns once the kept resources were taken over and written again. */
-    void awaitLogTurn() {
+    /** Resumes the load, and returns once the kept resources were taken over and written again, and the job ran. */
+    void awaitTurns() {
+        final long ticks = load.ticks();
         final long turns = load.logs().turns();
         load.resume();
         product.await("a take-over", () -> load.logs().turns() > turns);
+        product.await("the job with a minimum hold time to run", () -> load.ticks() > ticks);
     }
 
     /** Waits for a condition that writes bring about, and meanwhile lets the load run without rests. */

@@ -56,13 +56,13 @@ final class PartitionSteps {
 
     private void take(final Step step) {
         partition.awaitWrites(1 + random.nextInt(WRITES_BETWEEN_STEPS_MAX));
-        partition.awaitLogTurn();
+        partition.awaitTurns();
         step.run(servers, backups);
         if (random.nextBoolean()) {
             partition.check();
         }
         partition.awaitWrites(1);
-        partition.awaitLogTurn();
+        partition.awaitTurns();
         partition.check();
     }
 

@@ -2,7 +2,6 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.Await;
@@ -33,8 +32,8 @@ final class Round {
             final Product own = product.forOtherThread();
             own.supervisor().whileWaiting(this::checkNotFailed);
             products.add(own);
-            final PartitionRun partition = new PartitionRun(
-                    own, new ContentCheck(own, aeronDirectory), index, plan.settings(), new Random(random.nextLong()));
+            final PartitionRun partition =
+                    new PartitionRun(own, aeronDirectory, index, plan.settings(), new Random(random.nextLong()));
             partitions.add(new PartitionSteps(terminal, partition, plan, new Random(random.nextLong())));
         }
     }

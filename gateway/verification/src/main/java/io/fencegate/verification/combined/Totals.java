@@ -19,6 +19,7 @@ final class Totals {
     private long followedByOffset;
     private long keptRead;
     private long proxied;
+    private long ticks;
     private long ceilingsApplied;
 
     synchronized void onStep() {
@@ -43,6 +44,7 @@ final class Totals {
         largeBatches += logs.largeBatches();
         followedByOffset += logs.followed();
         proxied += logs.proxied();
+        ticks += partition.load().ticks();
         keptRead += partition.contents().keptRead();
     }
 
@@ -60,6 +62,7 @@ final class Totals {
                 .with("followedByOffset", followedByOffset)
                 .with("keptRead", keptRead)
                 .with("proxied", proxied)
+                .with("ticks", ticks)
                 .with("ceilingsApplied", ceilingsApplied);
     }
 }

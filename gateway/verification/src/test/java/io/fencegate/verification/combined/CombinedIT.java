@@ -42,6 +42,7 @@ class CombinedIT {
         assertTrue(summary.get("followedByOffset") > 100, run::toString);
         assertTrue(summary.get("keptRead") > 0, run::toString);
         assertTrue(summary.get("proxied") >= 48, run::toString);
+        assertTrue(summary.get("ticks") >= 24, run::toString);
         // A random round may have durability disk, and so no ceiling.
         assertTrue(TestForm.IS_FULL || summary.get("ceilingsApplied") > 0, run::toString);
     }

@@ -26,9 +26,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Two threads that write to a partition through one connection of the thread-safe API, and record that in the model.
+ * Two threads write to a partition through one connection of the thread-safe API, and record that in the model.
  * One locks, writes and deletes the resources that are not kept. It also locks short-lived names, which makes the
- * gateway reclaim fences. The other runs the {@link LogLoad}. They start paused. One other thread controls them.
+ * gateway reclaim fences. The other runs the {@link LogLoad}. A third thread runs the {@link TickLoad}. They start
+ * paused. One other thread controls them.
  */
 public final class WriteLoad implements AutoCloseable {
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(40);
@@ -43,6 +44,9 @@ public final class WriteLoad implements AutoCloseable {
     private final Random random;
     private final Iterator<String> shortLivedNames;
     private final LogLoad logs;
+    private final TickLoad job;
+    private final String aeronDirectory;
+    private final LoadThread tickThread;
     private final LoadThread writeThread;
     private final LoadThread logThread;
     private volatile FencegateConnection connection;
@@ -50,8 +54,9 @@ public final class WriteLoad implements AutoCloseable {
     private volatile boolean isRestoreUnreported;
     private long payloads;
 
-    /** Starts the threads. */
-    public WriteLoad(final PartitionModel model, final Random random) {
+    /** Starts the threads. The job's contenders share the media driver in {@code aeronDirectory}. */
+    public WriteLoad(final PartitionModel model, final String aeronDirectory, final Random random) {
+        this.aeronDirectory = aeronDirectory;
         this.model = model;
         this.random = random;
         shortLivedNames = model.names("job-").iterator();
@@ -59,6 +64,13 @@ public final class WriteLoad implements AutoCloseable {
         writeThread = new LoadThread(
                 "load-" + model.index(), () -> attempt(this::holdOneLock), () -> skipsRests ? REST_SHORT_NS : REST_NS);
         logThread = new LoadThread("logs-" + model.index(), () -> attempt(this::holdLogs), () -> REST_LOGS_NS);
+        job = new TickLoad(model, new Random(random.nextLong()));
+        tickThread = new LoadThread("ticks-" + model.index(), () -> attempt(job::tryTick), () -> REST_NS);
+    }
+
+    /** Returns how often the job with a minimum hold time has run. */
+    public long ticks() {
+        return job.ticks();
     }
 
     /** Returns the load on the kept resources. */
@@ -74,24 +86,28 @@ public final class WriteLoad implements AutoCloseable {
         }
         connection = FencegateConnection.connect(url);
         logs.open(connection);
+        job.open(url + "&aeron-dir=" + aeronDirectory);
     }
 
     /** Requires the library to report a restore once, before the next write, and replaces the logs' readers. */
     public void expectRestore() {
         isRestoreUnreported = true;
         logs.onRestored();
+        job.onRestored();
     }
 
     /** Asks the threads to pause, and returns whether they have, with no lock held. */
     public boolean tryPause() {
         final boolean areLogsPaused = logThread.tryPause();
-        return writeThread.tryPause() && areLogsPaused;
+        final boolean areTicksPaused = tickThread.tryPause();
+        return writeThread.tryPause() && areLogsPaused && areTicksPaused;
     }
 
     /** Lets the threads go on. */
     public void resume() {
         writeThread.resume();
         logThread.resume();
+        tickThread.resume();
     }
 
     /** Sets whether the first thread takes one lock right after the other. */
@@ -113,12 +129,15 @@ public final class WriteLoad implements AutoCloseable {
     public void check() {
         writeThread.check();
         logThread.check();
+        tickThread.check();
     }
 
     @Override
     public void close() {
         writeThread.close();
         logThread.close();
+        tickThread.close();
+        job.close();
         if (connection != null) {
             connection.close();
         }
