@@ -96,6 +96,8 @@
         <spring-boot-4.version>4.2.0</spring-boot-4.version>
         <spring-integration.version>6.5.10</spring-integration.version>
         <spring-integration-7.version>7.2.0</spring-integration-7.version>
+        <!-- Jackson's annotations: only to compile the starter against Boot's Health class. -->
+        <jackson-annotations.version>2.21</jackson-annotations.version>
         <!-- JUnit 5: tests. -->
         <junit.version>5.14.4</junit.version>
         <!-- Jazzer: looks for bytes that a decoder does not bear, guided by what they reach. -->

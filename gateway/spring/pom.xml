@@ -13,10 +13,6 @@
     <name>Fencegate :: spring</name>
     <description>Spring Boot auto-configuration for the Java client</description>
 
-    <properties>
-        <jackson-annotations.version>2.21</jackson-annotations.version>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>
