@@ -7,6 +7,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.event.Level;
 
 /**
@@ -19,6 +23,9 @@ public final class ServerLog implements AutoCloseable {
     private static final String PREFIX = "fencegate: ";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    /** A name or label must not end the line or control a terminal. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private static volatile ServerLog current;
 
@@ -99,14 +106,21 @@ public final class ServerLog implements AutoCloseable {
         final String message = NameText.printable(text);
         final String time = TIME.format(Instant.now());
         if (format == LogFormat.JSON) {
-            return new JsonObject()
+            final String json = new JsonObject()
                     .put("time", time)
                     .put("level", level.name())
                     .put("message", message)
                     .put("fields", fields.get())
                     .toString();
+            return CONTROL.matcher(json).replaceAll(ServerLog::jsonEscape);
         }
-        // A name or label must not end the line or control a terminal.
-        return time + ' ' + level + ' ' + PREFIX + message.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
+        return time + ' ' + level + ' ' + PREFIX + CONTROL.matcher(message).replaceAll("?");
+    }
+
+    private static String jsonEscape(final MatchResult control) {
+        return Matcher.quoteReplacement(control.group()
+                .chars()
+                .mapToObj(unit -> String.format("\\u%04x", unit))
+                .collect(Collectors.joining()));
     }
 }

@@ -1,8 +1,14 @@
 package io.fencegate.app.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.app.config.LogFormat;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 
 /** The fields of JSON log lines. */
 class LogFieldsTest {
@@ -26,5 +32,21 @@ class LogFieldsTest {
                         + "\"token\":2,\"tokenText\":\"2\",\"by\":\"0e\"}",
                 LogFields.of(message, null).toString());
         assertEquals("{}", LogFields.of("failed: " + message, null).toString());
+    }
+
+    /** Some readers end a line at U+0085 and U+2028, and a terminal obeys U+009B and U+202E. */
+    @Test
+    void aLabelCannotEndAJsonLineOrControlATerminal() {
+        final String label = new String(new int[] {'a', 0x85, 0x2028, 0x9b, 0x202e, 0xe0001, '$', 0xe9}, 0, 8);
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final ServerLog log = ServerLog.open(new PrintStream(err, true, UTF_8), LogFormat.JSON);
+        try {
+            ServerLog.write(Level.WARN, label, () -> LogFields.of("label={}", new Object[] {label}));
+        } finally {
+            log.close();
+        }
+        final String escaped = String.join("\\u", "a", "0085", "2028", "009b", "202e", "db40", "dc01$é");
+        final String line = err.toString(UTF_8);
+        assertTrue(line.contains("\"message\":\"" + escaped + "\",\"fields\":{\"label\":\"" + escaped + "\"}}"), line);
     }
 }
