@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,56 @@ class TimelineBackupsTest {
         assertLeftOut("it is unreadable");
     }
 
+    @Test
+    void aTimeRangeNamesAHolderWhoseFenceIsOnlyInAnEarlierBackup() throws IOException {
+        run(
+                "timeline",
+                path("backups"),
+                "--out",
+                path("timeline.svg"),
+                "--since",
+                "2020-01-02T00:00:00Z",
+                "--until",
+                "2020-01-04T00:00:00Z");
+        assertTrue(picture().contains("web2"));
+        assertFalse(picture().contains("(unknown holder)"));
+    }
+
+    @Test
+    void aNamedBackupThatDiffersFromItsManifestIsMarked() throws IOException {
+        assertTrue(draw("backups/backup-000001").out().contains("\"complete\":true"));
+        Files.delete(earlier.resolve("manifest"));
+
+        for (final String source : List.of("backups/backup-000001", "backups/backup-000001/journal")) {
+            final InProcess drawn = draw(source);
+            assertTrue(picture().contains("Incomplete: the backup is damaged or unfinished"), source);
+            assertTrue(drawn.out().contains("\"complete\":false"), drawn.out());
+            assertTrue(drawn.err().contains("it has no manifest"), drawn.err());
+            assertTrue(run("audit", path(source), "--to", "2").err().contains("it has no manifest"));
+        }
+    }
+
+    @Test
+    void aNewestBackupWithoutItsJournalIsDamaged() {
+        IoUtil.delete(directory.resolve("backups/backup-000002/journal").toFile(), false);
+        final InProcess drawn = InProcess.run("timeline", path("backups"), "--out", path("timeline.svg"));
+        assertEquals(4, drawn.exitCode(), drawn.err());
+        assertTrue(drawn.err().contains("name an earlier backup"), drawn.err());
+    }
+
+    /** An operator may copy a backup there to import it. */
+    @Test
+    void aBackupInADataDirectoryDoesNotHideItsJournal() throws IOException {
+        write("data/gateway/node0/journal", 3);
+        Path backup = earlier;
+        for (final String source : List.of("data", "data/gateway/node0/journal")) {
+            final String rows = run("audit", path(source), "--to", "9").out();
+            backup = Files.move(backup, directory.resolve(source).resolve("backup-000001"));
+            final InProcess audit = run("audit", path(source), "--to", "9");
+            assertEquals(rows, audit.out(), audit.err());
+        }
+    }
+
     private void assertLeftOut(final String reason) throws IOException {
         final InProcess drawn = draw("backups");
         assertTrue(drawn.err().contains("left out, because " + reason), drawn.err());
@@ -79,7 +130,10 @@ class TimelineBackupsTest {
         try (SampleJournal sample = new SampleJournal(directory.resolve(journal), 1 << 20)) {
             sample.at(Instant.parse("2020-01-01T00:00:00Z"));
             sample.fence(0, "orders", 1, "web1");
+            sample.fence(1, "invoices", 2, "web2");
             sample.write(0, 1, writes);
+            sample.at(Instant.parse("2020-01-03T00:00:00Z"));
+            sample.write(1, 2, 1);
         }
     }
 

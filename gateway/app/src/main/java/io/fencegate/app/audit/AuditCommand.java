@@ -161,6 +161,9 @@ public final class AuditCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
         final Path journal = BackupChoice.journalOf(directory, terminal);
+        if (!verify) {
+            BackupChoice.warnIfDamaged(directory, journal, terminal);
+        }
         try {
             if (against != null) {
                 return compare(journal).code();

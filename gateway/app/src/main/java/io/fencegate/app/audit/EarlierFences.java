@@ -23,6 +23,7 @@ public final class EarlierFences {
     private RecordIdentities fences = new RecordIdentities();
     private long step = FIRST_STEP;
     private boolean hasReadAll;
+    private EarlierFences previous;
 
     /**
      * Creates a look-up, without reading yet.
@@ -39,6 +40,17 @@ public final class EarlierFences {
     }
 
     /**
+     * Continues the search in the part of the history that precedes this journal.
+     *
+     * @param fences null if there is none
+     * @return this
+     */
+    public EarlierFences after(final EarlierFences fences) {
+        previous = fences;
+        return this;
+    }
+
+    /**
      * Returns who raised a fence. The identity is empty unless the token was the handle's fence at the position, and
      * its record is retained.
      */
@@ -47,7 +59,7 @@ public final class EarlierFences {
             read(Math.max(1, end - step));
             step *= GROWTH;
         }
-        return fences.ofFence(handle, token);
+        return previous == null || fences.hasFence(handle) ? fences.ofFence(handle, token) : previous.of(handle, token);
     }
 
     private void read(final long first) {

@@ -4,9 +4,11 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.Manifest;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +40,9 @@ public final class BackupChoice {
         }
         try {
             final List<Path> finished = backups.newestFirst();
+            if (!finished.isEmpty() && holdsLiveData(directory)) {
+                return List.of();
+            }
             if (finished.isEmpty() && backups.isSeries()) {
                 throw new CommandException(ExitCode.USAGE, "there is no finished backup: dir=" + directory);
             }
@@ -45,6 +50,32 @@ public final class BackupChoice {
         } catch (final IOException failed) {
             throw unreadable(directory, failed);
         }
+    }
+
+    /**
+     * Returns whether the directory is a single backup whose files differ from its manifest, and prints a warning if so.
+     * Such a backup can still be read, because it may be the only copy.
+     *
+     * @param journal what {@link #journalOf} has returned for the directory
+     */
+    public static boolean warnIfDamaged(final Path directory, final Path journal, final Terminal terminal) {
+        try {
+            if (newestFirst(directory).isEmpty()) {
+                JournalBackup.checkManifest(journal);
+            }
+            return false;
+        } catch (final JournalCorruptException broken) {
+            terminal.printNotice("records may be missing: " + broken.reason() + ": file=" + broken.file());
+            return true;
+        } catch (final IOException failed) {
+            throw unreadable(directory, failed);
+        }
+    }
+
+    /** A backup that was copied into a data directory or a journal must not hide the journal. */
+    private static boolean holdsLiveData(final Path directory) {
+        return GatewayDirectory.holdsSeveralJournals(directory)
+                || !new JournalDirectory(directory).checkpoints().isEmpty();
     }
 
     private static CommandException unreadable(final Path directory, final IOException failed) {
@@ -56,8 +87,12 @@ public final class BackupChoice {
         try {
             final long position = Manifest.read(backup).position();
             terminal.printNotice("reading the newest backup: backup=" + backup + " position=" + position);
-            JournalBackup.checkManifest(Backups.journalOf(backup));
-            return Backups.journalOf(backup);
+            final Path journal = Backups.journalOf(backup);
+            if (!Files.isDirectory(journal)) {
+                throw new JournalCorruptException(journal.toString(), 0, "the backup has no journal");
+            }
+            JournalBackup.checkManifest(journal);
+            return journal;
         } catch (final JournalCorruptException broken) {
             throw new CommandException(
                     ExitCode.VIOLATION, broken.reason() + ": file=" + broken.file() + "; name an earlier backup");

@@ -47,6 +47,11 @@ public final class GatewayDirectory {
         return members.isEmpty() || isLive(single) ? List.of(single) : members;
     }
 
+    /** Returns whether the directory has the journals of members or of partitions. */
+    public static boolean holdsSeveralJournals(final Path directory) {
+        return !memberJournals(directory).isEmpty() || PartitionDirectories.countOf(directory) > 0;
+    }
+
     /** Throws USAGE if the directory belongs to a replicated gateway, or to a backup. */
     public static void requireSingle(final Path directory) {
         DataDirectory.requireNoBackup(directory);

@@ -19,6 +19,7 @@ final class Timeline {
     long lastNs = Long.MIN_VALUE;
     long records;
     long positionFirst = 1;
+    boolean isDamaged;
 
     Timeline(final int tenuresMax, final int writesMax, final int refusalsMax) {
         tenures = new Layer(tenuresMax);
@@ -43,8 +44,11 @@ final class Timeline {
                         .toList();
     }
 
-    /** Returns the warning that a drawing shows if the start of the history is missing, or else an empty string. */
+    /** Returns the warning that a drawing shows if records are missing, or else an empty string. */
     String warning() {
+        if (isDamaged) {
+            return "Incomplete: the backup is damaged or unfinished.";
+        }
         return positionFirst > 1 ? "Incomplete: no records before position " + positionFirst + "." : "";
     }
 

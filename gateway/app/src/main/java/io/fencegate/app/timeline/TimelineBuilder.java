@@ -26,6 +26,7 @@ final class TimelineBuilder implements RecordHandler {
     private JournalReader reader;
     private final TimeOptions times;
     private Path journal;
+    private EarlierFences earlierParts;
     private EarlierFences earlier;
 
     /** The current tenures of consecutive handles; a token of 0 means none. */
@@ -41,6 +42,11 @@ final class TimelineBuilder implements RecordHandler {
         this.times = times;
     }
 
+    /** Sets where to look for fences that are older than the next journal's records; null if there is no such place. */
+    void continueAfter(final EarlierFences fences) {
+        earlierParts = fences;
+    }
+
     /** Sets where the next records come from. They must continue the same history. */
     void readFrom(final JournalReader nextReader, final Path nextJournal) {
         reader = nextReader;
@@ -53,7 +59,7 @@ final class TimelineBuilder implements RecordHandler {
             return;
         }
         if (timeline.records++ == 0) {
-            earlier = new EarlierFences(journal, record.position(), false);
+            earlier = new EarlierFences(journal, record.position(), false).after(earlierParts);
         }
         timeline.firstNs = Math.min(timeline.firstNs, record.timestampNs());
         timeline.lastNs = Math.max(timeline.lastNs, record.timestampNs());

@@ -1,5 +1,6 @@
 package io.fencegate.app.timeline;
 
+import io.fencegate.app.audit.EarlierFences;
 import io.fencegate.app.audit.TimeOptions;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -8,6 +9,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
@@ -107,6 +109,7 @@ public final class TimelineCommand implements Callable<Integer> {
                                 .put("records", timeline.records)
                                 .put("holders", holders)
                                 .put("refusals", refusals)
+                                .put("complete", timeline.warning().isEmpty())
                                 .put("positionFirst", timeline.positionFirst)
                                 .toString()
                         : "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
@@ -118,16 +121,23 @@ public final class TimelineCommand implements Callable<Integer> {
         final Progress progress = Progress.start(terminal, "reading the journal: dir=" + directory);
         try {
             final List<History.Part> parts = History.of(directory, terminal);
+            timeline.isDamaged =
+                    BackupChoice.warnIfDamaged(directory, parts.get(0).journal(), terminal);
             timeline.positionFirst = parts.get(0).first();
             if (timeline.positionFirst > 1) {
                 terminal.printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
             }
             final TimelineBuilder builder = new TimelineBuilder(timeline, times);
+            EarlierFences earlierParts = null;
             for (final History.Part part : parts) {
+                builder.continueAfter(earlierParts);
                 times.positions(part.journal())
                         .filter(found -> found.first() <= part.last())
                         .map(found -> new Positions(found.first(), Math.min(found.last(), part.last())))
                         .ifPresent(positions -> read(part.journal(), positions, builder));
+                if (part.last() != Long.MAX_VALUE) {
+                    earlierParts = new EarlierFences(part.journal(), part.last() + 1, false).after(earlierParts);
+                }
             }
             builder.finish();
         } catch (final JournalForeignException invalid) {
