@@ -179,11 +179,13 @@ class LockTest {
         return stacks.matches("(?s).*parkNanos\\S*\\s+at \\S+\\.MinimumHold\\..*");
     }
 
-    @Test
-    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits() throws Exception {
-        try (Spawned lock = lock("unnoticed", "2h", "echo up; cat", "--hold-at-least", "1h")) {
+    /** With these TTLs, the lease is renewed for the minimum, is left to expire, or is released after a wait. */
+    @ParameterizedTest
+    @ValueSource(strings = {"30m", "61m", "2h"})
+    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits(final String ttl) throws Exception {
+        try (Spawned lock = lock("unnoticed-" + ttl, ttl, "echo up; cat", "--hold-at-least", "1h")) {
             assertEquals("up", lock.line(), lock.err());
-            assertEquals(0, call("revoke", "unnoticed").exitCode());
+            assertEquals(0, call("revoke", "unnoticed-" + ttl).exitCode());
             lock.endInput();
 
             assertEquals(1, lock.awaitExit(), lock.err());

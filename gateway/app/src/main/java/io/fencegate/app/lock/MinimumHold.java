@@ -67,12 +67,13 @@ final class MinimumHold {
             }
             return remainingNs() > 0 ? Outcome.LEFT_TO_EXPIRE : Outcome.WAITED;
         }
-        final Lease lease = kept.keeper().lease();
         kept.keeper().close();
         if (kept.deadlineNs() - endNs < 0) {
-            renew(client, lease);
+            renew(client, kept);
+        } else {
+            confirm(client, kept);
         }
-        return Outcome.LEFT_TO_EXPIRE;
+        return kept.isLost() ? Outcome.NONE : Outcome.LEFT_TO_EXPIRE;
     }
 
     /** Reports a loss that came too late to affect CMD. */
@@ -82,21 +83,24 @@ final class MinimumHold {
                         + " run CMD too early: resource=" + loss.resource() + " end=" + loss.end());
     }
 
-    /** The release after the wait cannot tell whether a lease ended while CMD ran. The shortest renewal now can. */
+    /** Finds out whether the lease ended while CMD ran, with the shortest renewal. No release follows at once. */
     private static void confirm(final FencegateClient client, final KeptLease kept) {
         try {
             client.renew(kept.keeper().lease().grant(), Duration.ofMillis(TTL_MIN_MS));
         } catch (final LeaseLostException lost) {
             kept.onLost(lost);
         } catch (final FencegateException ignored) {
-            // The lease already covers the minimum, and the release reports an outage that lasts.
+            // The lease already covers the minimum.
         }
     }
 
-    private void renew(final FencegateClient client, final Lease lease) {
+    private void renew(final FencegateClient client, final KeptLease kept) {
+        final Lease lease = kept.keeper().lease();
         final long remainingMs = Math.min(minimum.toMillis(), TimeUnit.NANOSECONDS.toMillis(remainingNs()) + 1);
         try {
             client.renew(lease.grant(), Duration.ofMillis(Math.max(TTL_MIN_MS, remainingMs)));
+        } catch (final LeaseLostException lost) {
+            kept.onLost(lost);
         } catch (final FencegateException failure) {
             terminal.printNotice("could not extend the lease for the rest of --hold-at-least, so another host may run"
                     + " CMD too early: resource=" + lease.resource() + " remainingMs=" + remainingMs + "; "
