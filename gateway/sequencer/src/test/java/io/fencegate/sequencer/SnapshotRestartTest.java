@@ -1,0 +1,109 @@
+package io.fencegate.sequencer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import java.nio.file.Path;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sequencer serves again although none of its followers has a fingerprint of the current term. */
+@Tag("full")
+class SnapshotRestartTest {
+    private static final long ANN = 0xA000_0000_0000_0001L;
+    private static final long TTL_MS = 600_000;
+
+    private SequencerTestCluster cluster;
+    private TestClient client;
+    private long requestId;
+
+    @BeforeEach
+    void create(@TempDir final Path directory) {
+        cluster = new SequencerTestCluster(directory, new UpkeepConfig(64 << 20, 1 << 20, 1000, 3000, 1000), 1 << 30);
+        client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(client, cluster);
+    }
+
+    @Test
+    void anUpgradedLeaderThatNoFollowerHasConfirmedStepsDownForAnUpgradedFollower() {
+        cluster.start(0);
+        cluster.startAsPreviousRelease(1);
+        cluster.startAsPreviousRelease(2);
+        acquire();
+        cluster.awaitReady();
+        // Node 1 misses an entry, so only the upgraded node can win the next election.
+        cluster.stop(1);
+        acquire();
+        cluster.stop(2);
+        cluster.startAsPreviousRelease(1);
+        acquire();
+        cluster.startAsPreviousRelease(2);
+        cluster.awaitReady();
+        assertEquals(0, cluster.awaitLeader());
+        final long term = cluster.member(0).leadershipTerm();
+        final long before = acquire();
+        snapshot();
+
+        restart(1);
+        Await.until("the election", () -> cluster.member(1).leadershipTerm() > term);
+        acquire();
+        restart(2);
+
+        assertTrue(acquire() > before);
+        assertFalse(cluster.hasNotice("has applied other log entries"));
+    }
+
+    @Test
+    void allNodesRestartFromSnapshotsInTurnAndThenTogether() {
+        cluster.startAll();
+        final long first = acquire();
+        snapshot();
+        cluster.runningBut(cluster.awaitLeader()).forEach(this::restart);
+        final long second = acquire();
+        assertTrue(second > first);
+
+        snapshot();
+        cluster.stopAll();
+        cluster.startAll();
+
+        assertTrue(acquire() > second);
+        assertFalse(cluster.hasNotice("has applied other log entries"));
+    }
+
+    private void snapshot() {
+        cluster.awaitReady();
+        final long applied = cluster.member(cluster.awaitLeader()).counters().positionApplied();
+        final List<Integer> nodes = cluster.runningBut();
+        cluster.snapshot();
+        Await.until(
+                "the snapshots",
+                () -> nodes.stream().allMatch(node -> cluster.member(node).log().snapshotNewest() > applied));
+    }
+
+    private void restart(final int node) {
+        cluster.stop(node);
+        cluster.start(node);
+        cluster.awaitReady();
+    }
+
+    private long acquire() {
+        final long id = ++requestId;
+        client.dropSession();
+        final Answer grant = client.insist(client.commands.acquire(ANN, id, TTL_MS, 0, "name-" + id), id);
+        assertEquals("Granted", grant.kind());
+        return grant.token();
+    }
+}
