@@ -160,9 +160,10 @@ public final class AuditCommand implements Callable<Integer> {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final Path journal = BackupChoice.journalOf(directory, terminal);
+        final BackupChoice choice = BackupChoice.of(directory, terminal);
+        final Path journal = choice.journal();
         if (!verify) {
-            BackupChoice.warnIfDamaged(directory, journal, terminal);
+            choice.warnIfDamaged(terminal);
         }
         try {
             if (against != null) {

@@ -15,25 +15,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Internal: picks the journal to read where the directory may be a target of {@code fencegate backup}. */
-public final class BackupChoice {
-    private BackupChoice() {}
-
+/**
+ * Internal: the journal to read where the directory may be a target of {@code fencegate backup}. The directory is
+ * listed once, so a backup that finishes meanwhile changes nothing.
+ *
+ * @param journal the journal's directory
+ * @param backups the finished backups of a directory of backups, the newest first; empty for any other directory
+ */
+public record BackupChoice(Path journal, List<Path> backups) {
     /**
-     * Returns the journal of the newest backup, after checking its files. For any other directory, returns what
+     * Chooses the journal of the newest backup, after checking its files. For any other directory, chooses what
      * {@link JournalChoice#longest} does.
      */
-    public static Path journalOf(final Path directory, final Terminal terminal) {
+    public static BackupChoice of(final Path directory, final Terminal terminal) {
         final List<Path> backups = newestFirst(directory);
         try {
-            return backups.isEmpty() ? JournalChoice.longest(directory, terminal) : checked(backups.get(0), terminal);
+            return new BackupChoice(
+                    backups.isEmpty() ? JournalChoice.longest(directory, terminal) : checked(backups.get(0), terminal),
+                    backups);
         } catch (final IOException failed) {
             throw unreadable(directory, failed);
         }
     }
 
-    /** Returns the finished backups in a directory of backups, and none for any other directory. */
-    public static List<Path> newestFirst(final Path directory) {
+    private static List<Path> newestFirst(final Path directory) {
         final Backups backups = new Backups(directory);
         if (!Files.isDirectory(directory) || !Files.isReadable(directory) || backups.isOneBackup()) {
             return List.of();
@@ -55,12 +60,10 @@ public final class BackupChoice {
     /**
      * Returns whether the directory is a single backup whose files differ from its manifest, and prints a warning if so.
      * Such a backup can still be read, because it may be the only copy.
-     *
-     * @param journal what {@link #journalOf} has returned for the directory
      */
-    public static boolean warnIfDamaged(final Path directory, final Path journal, final Terminal terminal) {
+    public boolean warnIfDamaged(final Terminal terminal) {
         try {
-            if (newestFirst(directory).isEmpty()) {
+            if (backups.isEmpty()) {
                 JournalBackup.checkManifest(journal);
             }
             return false;
@@ -68,7 +71,7 @@ public final class BackupChoice {
             terminal.printNotice("records may be missing: " + broken.reason() + ": file=" + broken.file());
             return true;
         } catch (final IOException failed) {
-            throw unreadable(directory, failed);
+            throw unreadable(journal, failed);
         }
     }
 

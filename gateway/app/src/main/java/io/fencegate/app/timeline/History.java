@@ -1,6 +1,5 @@
 package io.fencegate.app.timeline;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.journal.BackupChoice;
 import io.fencegate.journal.JournalBackup;
@@ -30,14 +29,10 @@ final class History {
 
     private History() {}
 
-    /**
-     * Returns at least one part, oldest first, and prints why a backup with earlier records is left out.
-     *
-     * @throws CommandException if there is no journal, or the newest backup is damaged
-     */
-    static List<Part> of(final Path directory, final Terminal terminal) {
-        final List<Path> backups = BackupChoice.newestFirst(directory);
-        final Path newest = BackupChoice.journalOf(directory, terminal);
+    /** Returns at least one part, oldest first, and prints why a backup with earlier records is left out. */
+    static List<Part> of(final BackupChoice choice, final Terminal terminal) {
+        final List<Path> backups = choice.backups();
+        final Path newest = choice.journal();
         final List<Part> parts = new ArrayList<>(List.of(new Part(newest, firstOf(newest), Long.MAX_VALUE)));
         for (int i = 1; i < backups.size() && parts.get(0).first() > 1; i++) {
             final Path backup = backups.get(i);

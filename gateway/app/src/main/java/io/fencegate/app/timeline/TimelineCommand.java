@@ -120,9 +120,9 @@ public final class TimelineCommand implements Callable<Integer> {
     private void read(final Timeline timeline) {
         final Progress progress = Progress.start(terminal, "reading the journal: dir=" + directory);
         try {
-            final List<History.Part> parts = History.of(directory, terminal);
-            timeline.isDamaged =
-                    BackupChoice.warnIfDamaged(directory, parts.get(0).journal(), terminal);
+            final BackupChoice choice = BackupChoice.of(directory, terminal);
+            final List<History.Part> parts = History.of(choice, terminal);
+            timeline.isDamaged = choice.warnIfDamaged(terminal);
             timeline.positionFirst = parts.get(0).first();
             if (timeline.positionFirst > 1) {
                 terminal.printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
