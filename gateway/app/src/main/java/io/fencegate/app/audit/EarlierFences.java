@@ -23,7 +23,6 @@ public final class EarlierFences {
     private RecordIdentities fences = new RecordIdentities();
     private long step = FIRST_STEP;
     private boolean hasReadAll;
-    private EarlierFences previous;
 
     /**
      * Creates a look-up, without reading yet.
@@ -40,26 +39,20 @@ public final class EarlierFences {
     }
 
     /**
-     * Continues the search in the part of the history that precedes this journal.
-     *
-     * @param fences null if there is none
-     * @return this
-     */
-    public EarlierFences after(final EarlierFences fences) {
-        previous = fences;
-        return this;
-    }
-
-    /**
      * Returns who raised a fence. The identity is empty unless the token was the handle's fence at the position, and
      * its record is retained.
      */
     public Identity of(final int handle, final long token) {
+        return hasFence(handle) ? fences.ofFence(handle, token) : Identity.NONE;
+    }
+
+    /** Returns whether a retained record before the position raised the handle's fence. */
+    public boolean hasFence(final int handle) {
         while (!hasReadAll && !fences.hasFence(handle)) {
             read(Math.max(1, end - step));
             step *= GROWTH;
         }
-        return previous == null || fences.hasFence(handle) ? fences.ofFence(handle, token) : previous.of(handle, token);
+        return fences.hasFence(handle);
     }
 
     private void read(final long first) {

@@ -6,4 +6,7 @@ package io.fencegate.app.audit;
  * @param label the name that the client chose; empty if unknown
  * @param principal its login; empty if unknown
  */
-public record Identity(String label, String principal) {}
+public record Identity(String label, String principal) {
+    /** A holder that the journal does not name. */
+    public static final Identity NONE = new Identity("", "");
+}

@@ -14,7 +14,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Not thread-safe.
  */
 final class RecordIdentities {
-    static final Identity NONE = new Identity("", "");
     private static final int PAGE_LENGTH = 1024;
     private static final int SHARED_MAX = 4096;
 
@@ -57,7 +56,7 @@ final class RecordIdentities {
         final Page page = pages.get(Math.floorDiv(handle, PAGE_LENGTH));
         final int slot = Math.floorMod(handle, PAGE_LENGTH);
         final boolean isKnown = page != null && page.identities[slot] != null && page.tokens[slot] == token;
-        return isKnown ? page.identities[slot] : NONE;
+        return isKnown ? page.identities[slot] : Identity.NONE;
     }
 
     /** Returns whether any fence of the handle has been seen. */

@@ -107,7 +107,7 @@ final class RowPrinter {
 
     private Identity holderOfFence(final RecordView record) {
         if (record.fenceToken() == 0 || record.handle() == RecordView.NO_HANDLE) {
-            return RecordIdentities.NONE;
+            return Identity.NONE;
         }
         return identities.hasFence(record.handle()) || earlier == null
                 ? identities.ofFence(record.handle(), record.fenceToken())

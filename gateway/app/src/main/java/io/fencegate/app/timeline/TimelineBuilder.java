@@ -8,8 +8,10 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
-import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -25,9 +27,10 @@ final class TimelineBuilder implements RecordHandler {
     private final Timeline timeline;
     private JournalReader reader;
     private final TimeOptions times;
-    private Path journal;
-    private EarlierFences earlierParts;
-    private EarlierFences earlier;
+    private final List<History.Part> parts;
+
+    /** The history before the first record that is drawn, the newest part first. */
+    private final Deque<EarlierFences> earlier = new ArrayDeque<>();
 
     /** The current tenures of consecutive handles; a token of 0 means none. */
     private static final class Page {
@@ -37,20 +40,15 @@ final class TimelineBuilder implements RecordHandler {
         private final short[] resources = new short[PAGE_LENGTH];
     }
 
-    TimelineBuilder(final Timeline timeline, final TimeOptions times) {
+    TimelineBuilder(final Timeline timeline, final TimeOptions times, final List<History.Part> parts) {
         this.timeline = timeline;
         this.times = times;
-    }
-
-    /** Sets where to look for fences that are older than the next journal's records; null if there is no such place. */
-    void continueAfter(final EarlierFences fences) {
-        earlierParts = fences;
+        this.parts = parts;
     }
 
     /** Sets where the next records come from. They must continue the same history. */
-    void readFrom(final JournalReader nextReader, final Path nextJournal) {
+    void readFrom(final JournalReader nextReader) {
         reader = nextReader;
-        journal = nextJournal;
     }
 
     @Override
@@ -59,7 +57,7 @@ final class TimelineBuilder implements RecordHandler {
             return;
         }
         if (timeline.records++ == 0) {
-            earlier = new EarlierFences(journal, record.position(), false).after(earlierParts);
+            startAt(record.position());
         }
         timeline.firstNs = Math.min(timeline.firstNs, record.timestampNs());
         timeline.lastNs = Math.max(timeline.lastNs, record.timestampNs());
@@ -81,6 +79,24 @@ final class TimelineBuilder implements RecordHandler {
                 endTenure(page, slot, timeline.lastNs);
             }
         }
+    }
+
+    private void startAt(final long position) {
+        for (final History.Part part : parts) {
+            if (part.first() < position) {
+                earlier.addFirst(new EarlierFences(part.journal(), Math.min(position - 1, part.last()) + 1, false));
+            }
+        }
+    }
+
+    /** Returns who raised a fence before the first record that is drawn. */
+    private Identity earlierHolder(final int handle, final long token) {
+        for (final EarlierFences fences : earlier) {
+            if (fences.hasFence(handle)) {
+                return fences.of(handle, token);
+            }
+        }
+        return Identity.NONE;
     }
 
     private void onFence(final RecordView fence) {
@@ -123,7 +139,7 @@ final class TimelineBuilder implements RecordHandler {
         if (refusal.handle() != RecordView.NO_HANDLE
                 && refusal.fenceToken() != 0
                 && pageOf(refusal).tokens[slotOf(refusal)] == 0
-                && !nameOf(earlier.of(refusal.handle(), refusal.fenceToken())).isEmpty()) {
+                && !nameOf(earlierHolder(refusal.handle(), refusal.fenceToken())).isEmpty()) {
             startEarlierTenure(pageOf(refusal), refusal, refusal.fenceToken());
         }
         timeline.refusals.add(
@@ -137,7 +153,7 @@ final class TimelineBuilder implements RecordHandler {
 
     /** Shows a tenure that began before the range from the range's start. */
     private void startEarlierTenure(final Page page, final RecordView record, final long token) {
-        final String name = nameOf(earlier.of(record.handle(), token));
+        final String name = nameOf(earlierHolder(record.handle(), token));
         startTenure(page, record, token, name.isEmpty() ? "(unknown holder)" : name, timeline.firstNs);
     }
 

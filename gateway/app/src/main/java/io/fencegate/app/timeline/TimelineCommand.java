@@ -1,6 +1,5 @@
 package io.fencegate.app.timeline;
 
-import io.fencegate.app.audit.EarlierFences;
 import io.fencegate.app.audit.TimeOptions;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -127,17 +126,12 @@ public final class TimelineCommand implements Callable<Integer> {
             if (timeline.positionFirst > 1) {
                 terminal.printNotice("retention removed earlier records: positionFirst=" + timeline.positionFirst);
             }
-            final TimelineBuilder builder = new TimelineBuilder(timeline, times);
-            EarlierFences earlierParts = null;
+            final TimelineBuilder builder = new TimelineBuilder(timeline, times, parts);
             for (final History.Part part : parts) {
-                builder.continueAfter(earlierParts);
                 times.positions(part.journal())
                         .filter(found -> found.first() <= part.last())
                         .map(found -> new Positions(found.first(), Math.min(found.last(), part.last())))
                         .ifPresent(positions -> read(part.journal(), positions, builder));
-                if (part.last() != Long.MAX_VALUE) {
-                    earlierParts = new EarlierFences(part.journal(), part.last() + 1, false).after(earlierParts);
-                }
             }
             builder.finish();
         } catch (final JournalForeignException invalid) {
@@ -156,7 +150,7 @@ public final class TimelineCommand implements Callable<Integer> {
     private void read(final Path journal, final Positions positions, final TimelineBuilder builder) {
         final Replay replay = Replay.of(journal).positions(positions.first(), positions.last());
         try (JournalReader reader = (resource == null ? replay : replay.resource(resource)).open()) {
-            builder.readFrom(reader, journal);
+            builder.readFrom(reader);
             int polled;
             do {
                 polled = reader.poll(builder, POLL_LIMIT);
