@@ -195,6 +195,16 @@ class ConfigurationTest {
     }
 
     @Test
+    void everyProfileLeavesRetentionRoomOnAFullDisk() {
+        for (final String profile : List.of("laptop", "pinned", "server")) {
+            final Configuration configuration = Configuration.of(Settings.all(), List.of(Settings.profile(profile)));
+            assertTrue(
+                    configuration.get(Settings.JOURNAL_FREE_FLOOR) >= 2L * configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
+                    profile);
+        }
+    }
+
+    @Test
     void everyDeclaredSettingIsListed() {
         final Set<Setting<?>> declared = Arrays.stream(Settings.class.getFields())
                 .filter(field -> field.getType() == Setting.class)
