@@ -139,7 +139,8 @@ final class TimelineBuilder implements RecordHandler {
         if (refusal.handle() != RecordView.NO_HANDLE
                 && refusal.fenceToken() != 0
                 && pageOf(refusal).tokens[slotOf(refusal)] == 0
-                && !nameOf(earlierHolder(refusal.handle(), refusal.fenceToken())).isEmpty()) {
+                && !nameOf(earlierHolder(refusal.handle(), refusal.fenceToken()))
+                        .isEmpty()) {
             startEarlierTenure(pageOf(refusal), refusal, refusal.fenceToken());
         }
         timeline.refusals.add(

@@ -199,7 +199,8 @@ class ConfigurationTest {
         for (final String profile : List.of("laptop", "pinned", "server")) {
             final Configuration configuration = Configuration.of(Settings.all(), List.of(Settings.profile(profile)));
             assertTrue(
-                    configuration.get(Settings.JOURNAL_FREE_FLOOR) >= 2L * configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
+                    configuration.get(Settings.JOURNAL_FREE_FLOOR)
+                            >= 2L * configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
                     profile);
         }
     }

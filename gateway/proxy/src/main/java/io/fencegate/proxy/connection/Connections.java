@@ -162,7 +162,12 @@ public final class Connections {
         if (lastNs == null || nowNs - lastNs >= LOG_INTERVAL_NS) {
             loggedNs.put(event, nowNs);
             // Not a warning, because those are written synchronously.
-            LOG.info("closing a connection: {}: peer={} counter={} count={}", reason, peer, event.metricName(), counters.get(event));
+            LOG.info(
+                    "closing a connection: {}: peer={} counter={} count={}",
+                    reason,
+                    peer,
+                    event.metricName(),
+                    counters.get(event));
         }
     }
 
