@@ -151,6 +151,7 @@ class LockTest {
         try (Spawned lock = lock("brief", "1h", "echo ran", "--hold-at-least", "3s", "--skip-if-held")) {
             assertEquals("ran", lock.line(), lock.err());
             assertEquals(0, lock.awaitExit(), lock.err());
+            assertEquals("", lock.err(), "cron mails any output");
         }
         assertEquals(0, call("acquire", "brief", "--wait", "0s").exitCode());
     }

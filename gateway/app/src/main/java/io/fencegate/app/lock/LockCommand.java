@@ -329,7 +329,7 @@ public final class LockCommand extends LeasingCommand {
 
     /** A release without a response is harmless, because the lease expires. */
     private void release(final FencegateClient client, final KeptLease kept) {
-        if (!kept.keeper().isKeeping()) {
+        if (kept.isLost()) {
             return;
         }
         final PendingRelease release = kept.keeper().release();

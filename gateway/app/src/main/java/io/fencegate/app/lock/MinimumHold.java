@@ -55,19 +55,18 @@ final class MinimumHold {
         if (remainingNs() <= 0 || kept.isLost()) {
             return Outcome.NONE;
         }
+        // A running keeper would adopt the short TTL of the renewals below, and warn that the lease is about to expire.
+        kept.keeper().close();
         if (kept.deadlineNs() - endNs > minimum.toNanos() / EXCESS_DIVISOR) {
             confirm(client, kept);
             if (kept.isLost()) {
-                kept.keeper().close();
                 return Outcome.NONE;
             }
             while (remainingNs() > 0 && !signals.hasSignal()) {
-                // Not polling the client keeps the lease from being renewed, and it already lasts long enough.
                 LockSupport.parkNanos(Math.min(remainingNs(), 20 * IDLE_NS));
             }
             return remainingNs() > 0 ? Outcome.LEFT_TO_EXPIRE : Outcome.WAITED;
         }
-        kept.keeper().close();
         if (kept.deadlineNs() - endNs < 0) {
             renew(client, kept);
         } else {
