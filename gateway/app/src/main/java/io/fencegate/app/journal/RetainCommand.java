@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 /** {@code fencegate journal retain}: removes old segments. */
 @Command(
         name = "retain",
-        customSynopsis = "fencegate journal retain DIR (--before POSITION | --last SIZE | --older-than AGE) [OPTIONS]",
         description = {
             "Remove old journal segments.",
             "All fences, each resource's last record, and the untrimmed records of kept resources stay."

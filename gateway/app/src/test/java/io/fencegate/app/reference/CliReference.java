@@ -100,7 +100,12 @@ final class CliReference {
         final StringBuilder synopsis = new StringBuilder("fencegate " + name(command));
         for (final ArgSpec argument : arguments(command).toList()) {
             final String label = label(argument) + (argument.isMultiValue() ? "..." : "");
-            if (argument.required()) {
+            if (argument.group() != null && argument.group().exclusive()) {
+                final List<OptionSpec> alternatives = argument.group().options();
+                synopsis.append(argument == alternatives.get(0) ? " (" : " | ")
+                        .append(label)
+                        .append(argument == alternatives.get(alternatives.size() - 1) ? ")" : "");
+            } else if (argument.required()) {
                 synopsis.append(' ').append(label);
             } else if (argument.isPositional()) {
                 synopsis.append(" [").append(label).append(']');
