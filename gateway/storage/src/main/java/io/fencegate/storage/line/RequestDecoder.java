@@ -39,6 +39,9 @@ final class RequestDecoder {
     private static final int NAME_HEAD = NameEncodingDecoder.varDataEncodingOffset();
     private static final int PAYLOAD_HEAD = PayloadEncodingDecoder.varDataEncodingOffset();
 
+    /** An open may write to the fence log, which is a system call. Other clients must not wait for many of them. */
+    private static final int OPENS_PER_POLL_MAX = 4;
+
     private static final long WRITE_HEADER =
             WireTemplates.headerOf(WriteDecoder.TEMPLATE_ID, WriteDecoder.BLOCK_LENGTH);
 
@@ -58,6 +61,9 @@ final class RequestDecoder {
     private final AppendRequest appendRequest = new AppendRequest();
     private final TrimRequest trimRequest = new TrimRequest();
     private RequestHandler handler;
+
+    /** The opens, of any session, since one last ended a poll. */
+    private int opens;
 
     RequestDecoder(final RequestHandler handler) {
         this.handler = handler;
@@ -122,6 +128,10 @@ final class RequestDecoder {
             onHello(session, buffer, body, bodyLength);
         } else if (templateId == AppendDecoder.TEMPLATE_ID) {
             return onAppend(session, buffer, body, bodyLength, lengthSent > length);
+        } else if (templateId == OpenDecoder.TEMPLATE_ID) {
+            onOpen(session, buffer, body, bodyLength);
+            opens = (opens + 1) % OPENS_PER_POLL_MAX;
+            return opens == 0 ? Action.BREAK : Action.CONTINUE;
         } else {
             onRequest(session, templateId, buffer, body, bodyLength, lengthSent - WireLimits.HEADER_LENGTH);
         }
@@ -143,9 +153,6 @@ final class RequestDecoder {
                 } else {
                     handler.onMalformed(session, 0, templateId);
                 }
-                break;
-            case OpenDecoder.TEMPLATE_ID:
-                onOpen(session, buffer, body, bodyLength);
                 break;
             case ReadDecoder.TEMPLATE_ID:
                 onRead(session, buffer, body, bodyLength);

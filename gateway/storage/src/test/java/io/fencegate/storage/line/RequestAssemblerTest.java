@@ -10,6 +10,7 @@ import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.codecs.wire.AppendEncoder;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.flow.RequestFilter;
@@ -99,6 +100,21 @@ class RequestAssemblerTest {
         append.length(WireLimits.PAYLOAD_LENGTH_MAX);
         assertEquals(Action.BREAK, assembler.onFragment(part, 0, length, header(FrameDescriptor.UNFRAGMENTED)));
         assertEquals(Collections.nCopies(4, "onAppend"), heard);
+    }
+
+    @Test
+    void everyFourthOpenEndsThePoll() {
+        final RequestAssembler assembler = assembler(write -> {});
+        final int length = new OpenEncoder()
+                .wrapAndApplyHeader(part, 0, new MessageHeaderEncoder())
+                .putResource(new byte[] {'a'}, 0, 1)
+                .limit();
+        for (int i = 1; i <= 8; i++) {
+            assertEquals(
+                    i == 4 || i == 8 ? Action.BREAK : Action.CONTINUE,
+                    assembler.onFragment(part, 0, length, header(FrameDescriptor.UNFRAGMENTED)));
+        }
+        assertEquals(Collections.nCopies(8, "onOpen"), heard);
     }
 
     private RequestAssembler assembler(final Consumer<WriteRequest> writes) {
