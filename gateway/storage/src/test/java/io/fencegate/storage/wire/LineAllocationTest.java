@@ -16,7 +16,9 @@ import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.FenceLimits;
+import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -158,6 +160,8 @@ class LineAllocationTest {
         assertEquals("Opened", client.open("orders/1", T1).name);
         exchange(NAMES, this::nextName);
         client.close();
+        // Ending a session may allocate. Over UDP it happens seconds later, which must not be during a measurement.
+        Await.until(() -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 0);
         enter();
         assertEquals("Opened", client.open("orders/1", T1).name);
     }
