@@ -107,6 +107,9 @@ final class NodeContexts {
                     "cannot resolve the node's own host: host=" + config.self().bindHost());
         }
         final MediaDriver.Context context = MemberSendEndpoint.install(new MediaDriver.Context());
+        if (config.members().size() > 1) {
+            ReceiveBuffers.enlarge(context, ReceiveBuffers.WANTED_LENGTH);
+        }
         return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(context, local))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)

@@ -1,0 +1,36 @@
+package io.fencegate.cluster;
+
+import io.aeron.driver.MediaDriver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+
+/**
+ * Sizes the socket receive buffers of a node that has peers.
+ *
+ * <p>All peers send small datagrams to one consensus port. If the node waits for a core, a buffer of one flow-control
+ * window overflows and leaves many gaps, which Aeron repairs one round trip at a time. Votes and positions then arrive
+ * seconds late, and one election follows another.
+ */
+final class ReceiveBuffers {
+    /** The kernel allocates this memory only while datagrams wait. */
+    static final int WANTED_LENGTH = 2 * 1024 * 1024;
+
+    private ReceiveBuffers() {}
+
+    /** Raises the buffer length to {@code wanted} or the host's limit, whichever is less. A longer setting stays. */
+    static void enlarge(final MediaDriver.Context context, final int wanted) {
+        context.socketRcvbufLength(Math.max(context.socketRcvbufLength(), granted(wanted)));
+    }
+
+    /** Aeron prints a warning if it is told to ask for more than the host allows. */
+    private static int granted(final int wanted) {
+        try (DatagramChannel probe = DatagramChannel.open()) {
+            probe.setOption(StandardSocketOptions.SO_RCVBUF, wanted);
+            return Math.min(wanted, probe.getOption(StandardSocketOptions.SO_RCVBUF));
+        } catch (final IOException error) {
+            throw new UncheckedIOException("cannot open a UDP socket", error);
+        }
+    }
+}
