@@ -69,6 +69,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         }
         if (leadership == null && !session.isLost() && session.is(writerSession)) {
             leadership = replica.newLeadership();
+            session.closeOthers(cluster.clientSessions());
         }
         return leadership == null ? 0 : acknowledge();
     }
