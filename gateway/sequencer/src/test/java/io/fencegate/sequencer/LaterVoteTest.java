@@ -46,6 +46,8 @@ class LaterVoteTest {
     void theLeaderGivesWay() throws IOException {
         cluster.startAll();
         restartWithALaterVote();
+        // The voter can be ready before the leader has learned of its vote.
+        Await.until(() -> cluster.member(VOTER).leadershipTerm() > LATER_TERM);
         final Answer grant = acquire(3);
         assertTrue(Token.term(grant.token()) > LATER_TERM, grant::toString);
     }
