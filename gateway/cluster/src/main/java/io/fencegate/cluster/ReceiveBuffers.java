@@ -24,7 +24,7 @@ final class ReceiveBuffers {
         context.socketRcvbufLength(Math.max(context.socketRcvbufLength(), granted(wanted)));
     }
 
-    /** Aeron prints a warning if it is told to ask for more than the host allows. */
+    /** Aeron prints a warning if the configured length exceeds the limit of the host. */
     private static int granted(final int wanted) {
         try (DatagramChannel probe = DatagramChannel.open()) {
             probe.setOption(StandardSocketOptions.SO_RCVBUF, wanted);
