@@ -21,14 +21,17 @@ final class ReceiveBuffers {
 
     /** Raises the buffer length to {@code wanted} or the host's limit, whichever is less. A longer setting stays. */
     static void enlarge(final MediaDriver.Context context, final int wanted) {
-        context.socketRcvbufLength(Math.max(context.socketRcvbufLength(), granted(wanted)));
-    }
-
-    /** Aeron prints a warning if the configured length exceeds the limit of the host. */
-    private static int granted(final int wanted) {
         try (DatagramChannel probe = DatagramChannel.open()) {
+            // A setting of 0 selects the default of the operating system.
+            final int setting = context.socketRcvbufLength();
+            final int current = setting == 0 ? probe.getOption(StandardSocketOptions.SO_RCVBUF) : setting;
+
+            // Aeron prints a warning if the configured length exceeds the limit of the host.
             probe.setOption(StandardSocketOptions.SO_RCVBUF, wanted);
-            return Math.min(wanted, probe.getOption(StandardSocketOptions.SO_RCVBUF));
+            final int granted = Math.min(wanted, probe.getOption(StandardSocketOptions.SO_RCVBUF));
+            if (granted > current) {
+                context.socketRcvbufLength(granted);
+            }
         } catch (final IOException error) {
             throw new UncheckedIOException("cannot open a UDP socket", error);
         }

@@ -1,6 +1,7 @@
 package io.fencegate.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
@@ -13,6 +14,8 @@ import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.ThreadingConfig;
 import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +45,8 @@ class ReceiveBuffersTest {
 
     @Test
     void theHostsLimitIsNotExceeded() throws IOException {
-        final MediaDriver.Context context = new MediaDriver.Context().socketRcvbufLength(0);
+        assumeTrue(hostLimit() < 1024 * MIB, "Linux grants less than 1 GiB, whatever the limit");
+        final MediaDriver.Context context = new MediaDriver.Context().socketRcvbufLength(1024);
         ReceiveBuffers.enlarge(context, hostLimit() + MIB);
         assertEquals(hostLimit(), context.socketRcvbufLength());
     }
@@ -52,6 +56,25 @@ class ReceiveBuffersTest {
         final MediaDriver.Context context = new MediaDriver.Context().socketRcvbufLength(8 * MIB);
         ReceiveBuffers.enlarge(context, 2 * MIB);
         assertEquals(8 * MIB, context.socketRcvbufLength());
+    }
+
+    @Test
+    void aLongerSystemDefaultStays() {
+        final MediaDriver.Context context = new MediaDriver.Context().socketRcvbufLength(0);
+        ReceiveBuffers.enlarge(context, 1024);
+        assertEquals(0, context.socketRcvbufLength());
+    }
+
+    @Test
+    void aShorterSystemDefaultIsRaised() throws IOException {
+        final int systemDefault;
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            systemDefault = channel.getOption(StandardSocketOptions.SO_RCVBUF);
+        }
+        assumeTrue(systemDefault < hostLimit(), "the default is already the limit");
+        final MediaDriver.Context context = new MediaDriver.Context().socketRcvbufLength(0);
+        ReceiveBuffers.enlarge(context, systemDefault + 1);
+        assertEquals(systemDefault + 1, context.socketRcvbufLength());
     }
 
     private MediaDriver.Context driverOfClusterOf(final int size) {
