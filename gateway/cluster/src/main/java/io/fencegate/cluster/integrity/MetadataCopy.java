@@ -95,18 +95,24 @@ public final class MetadataCopy {
         if (newEntries.size() < entries.size()) {
             throw new CorruptFileException(index, "has " + newEntries.size() + " of " + entries.size() + " entries");
         }
-        boolean isLastTerm = true;
+        IndexEntry nextTerm = null;
         for (int i = entries.size() - 1; i >= 0; i--) {
             final IndexEntry before = entries.get(i);
             final IndexEntry now = newEntries.get(i);
             // An election sets the end of a term, or truncates the log to it.
-            final boolean mayEndChange =
-                    before.isTerm() && (isLastTerm || newEntries.size() > entries.size() || now.position() == logEnd);
+            // The file is not read atomically, so the copy can have the next term without that end.
+            final boolean mayEndChange = before.isTerm()
+                    && (nextTerm == null
+                            || newEntries.size() > entries.size()
+                            || now.position() == logEnd
+                            || now.position() == nextTerm.base());
             if (!before.isInvalidatedSnapshot()
                     && !now.equals(mayEndChange ? before.endingAt(now.position()) : before)) {
                 throw new CorruptFileException(index, "entry " + i + " differs from " + file);
             }
-            isLastTerm &= !before.isTerm();
+            if (before.isTerm()) {
+                nextTerm = before;
+            }
         }
     }
 
