@@ -33,6 +33,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -221,7 +222,7 @@ public final class ClusterNode implements AutoCloseable {
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(
                 container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitEndOfStream : null);
-        CloseHelper.closeAll(archive, driver, this::recordProgress, directories);
+        CloseHelper.closeAll(archive, driver, () -> recordProgress(OptionalLong.empty()), directories);
     }
 
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
@@ -328,10 +329,10 @@ public final class ClusterNode implements AutoCloseable {
         });
     }
 
-    private void recordProgress() {
+    private void recordProgress(final OptionalLong nowMs) {
         if (consensusModule != null) {
             try {
-                directories.recordProgress(maintenance.log());
+                directories.recordProgress(maintenance.log(), nowMs);
             } catch (final CorruptFileException | UncheckedIOException e) {
                 // The running node works from memory. The next start checks the files, when none is being written.
                 errors.onError(e);
@@ -449,7 +450,7 @@ public final class ClusterNode implements AutoCloseable {
 
         @Override
         public void onTick() {
-            recordProgress();
+            recordProgress(OptionalLong.of(contexts.clock().time()));
             if (joinWatchdog.isStuck(contexts.clock().time())) {
                 onStopped(
                         config.memberId(),

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -153,11 +154,17 @@ final class NodeDirectories implements AutoCloseable {
 
     /**
      * Records what the next start checks the files against. Call it only after the consensus module has created them.
+     *
+     * @param nowMs the time on the node's clock, or empty once the consensus module has stopped
      */
-    void recordProgress(final LogPositions log) {
+    void recordProgress(final LogPositions log, final OptionalLong nowMs) {
         try {
             commitMark.update(Math.min(log.committed(), log.end()));
-            metadataCopy.update(log.end());
+            if (nowMs.isPresent()) {
+                metadataCopy.update(log.end(), nowMs.getAsLong());
+            } else {
+                metadataCopy.update(log.end());
+            }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot record the node's progress: directory=" + run(), e);
         }

@@ -24,6 +24,7 @@ public final class MetadataCopy {
     public static final String FILE_NAME = "metadata.copy";
 
     private static final int VOTE_LENGTH = 3 * Long.BYTES;
+    private static final long VOTE_AGE_MIN_MS = 100;
 
     private final Path cluster;
     private final Path index;
@@ -51,13 +52,27 @@ public final class MetadataCopy {
     }
 
     /**
-     * Replaces the copy if the originals have changed.
+     * Replaces the copy if the originals of a stopped node have changed.
      *
      * @param logEnd the position at which the log ends
      * @throws CorruptFileException if Aeron cannot have made the change; the old copy is kept
      */
     public void update(final long logEnd) throws IOException {
+        replace(Vote.read(cluster), logEnd);
+    }
+
+    /**
+     * Does the same for a running node, but leaves a very recent vote to a later call. Another vote could still follow
+     * with the same timestamp, which would look like a damaged term.
+     *
+     * @param nowMs the time on the clock that timestamps the votes
+     */
+    public void update(final long logEnd, final long nowMs) throws IOException {
         final Vote found = Vote.read(cluster);
+        replace(Math.abs(nowMs - found.timestamp()) < VOTE_AGE_MIN_MS ? vote : found, logEnd);
+    }
+
+    private void replace(final Vote found, final long logEnd) throws IOException {
         // A new timestamp with the old term belongs to a vote that is being written.
         final Vote newVote = found.term() == vote.term() ? vote : found;
         final ByteBuffer original = StoredBytes.read(index);

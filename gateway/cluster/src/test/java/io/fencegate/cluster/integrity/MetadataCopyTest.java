@@ -37,6 +37,33 @@ class MetadataCopyTest {
     }
 
     @Test
+    void twoVotesInOneMillisecondAreNotTakenForDamage(@TempDir final Path directory) throws IOException {
+        Files.createFile(directory.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        try (NodeStateFile votes = new NodeStateFile(directory.toFile(), true, 0)) {
+            final MetadataCopy copy = new MetadataCopy(directory, directory);
+            votes.updateCandidateTermId(4, 0, 2000);
+            copy.update(0, 2000);
+            votes.updateCandidateTermId(5, 0, 2000);
+            assertDoesNotThrow(() -> new MetadataCopy(directory, directory).update(0, 2100));
+
+            votes.updateCandidateTermId(7, 0, 2000);
+            assertThrows(CorruptFileException.class, () -> new MetadataCopy(directory, directory).update(0));
+        }
+    }
+
+    @Test
+    void aVoteFromBeforeTheClockWasSetBackIsCopied(@TempDir final Path directory) throws IOException {
+        Files.createFile(directory.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+        try (NodeStateFile votes = new NodeStateFile(directory.toFile(), true, 0)) {
+            votes.updateCandidateTermId(4, 0, 9000);
+            new MetadataCopy(directory, directory).update(0, 2000);
+
+            votes.updateCandidateTermId(0, 0, 9000);
+            assertThrows(CorruptFileException.class, () -> new MetadataCopy(directory, directory).update(0));
+        }
+    }
+
+    @Test
     void aTermThatBeginsWhileTheFileIsReadIsNotTakenForDamage(@TempDir final Path directory) throws IOException {
         new NodeStateFile(directory.toFile(), true, 0).close();
         try (RecordingLog terms = new RecordingLog(directory.toFile(), true)) {
