@@ -68,6 +68,9 @@ final class LedgerHolder implements LogState {
             if (grant != null && grant.token() != lastToken) {
                 lastToken = grant.token();
                 hold(grant);
+            }
+            if (grant != null) {
+                // After a lost release, each acquire renews the old grant, which would keep the other standby out.
                 client.release(grant);
             }
             for (int i = 0; i < 4; i++) {
