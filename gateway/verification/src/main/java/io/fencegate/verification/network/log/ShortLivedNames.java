@@ -40,6 +40,9 @@ final class ShortLivedNames {
                 beforeLast[index] = last[index];
                 last[index] = grant;
                 hold(grant, index % 2 == 0, isRunning);
+            }
+            if (grant != null) {
+                // Also an old grant, which the acquire has renewed because its release was lost.
                 client.release(grant);
             }
             client.poll(PACE_MS);
