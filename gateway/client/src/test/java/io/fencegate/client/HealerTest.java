@@ -78,8 +78,7 @@ class HealerTest {
 
     @BeforeEach
     void connect() {
-        sequencer.commands.clear();
-        sequencer.script.clear();
+        sequencer.reset();
         connect(TestDriver.config(directory.resolve("aeron")));
     }
 

@@ -72,8 +72,7 @@ class LeaseCallsTest {
 
     @BeforeEach
     void connect() {
-        sequencer.commands.clear();
-        sequencer.script.clear();
+        sequencer.reset();
         client = connect(TestDriver.config(directory.resolve("aeron")));
     }
 

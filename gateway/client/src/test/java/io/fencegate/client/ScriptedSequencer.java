@@ -23,7 +23,9 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -53,10 +55,12 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4096]);
+    private final Map<Long, Long> openedMsBySession = new HashMap<>();
     private final List<Integer> ports;
     private final String ingressEndpoints;
     private final ClusteredMediaDriver node;
     private final ClusteredServiceContainer container;
+    private long resetMs;
 
     /** Writes an answer to a command into a buffer and returns its length. */
     interface Answer {
@@ -135,14 +139,27 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
         return ingressEndpoints;
     }
 
+    /** Starts a new test. Earlier sessions are ignored from now on, because their last commands may still arrive. */
+    synchronized void reset() {
+        resetMs = System.currentTimeMillis();
+        while (System.currentTimeMillis() <= resetMs) {
+            Thread.onSpinWait();
+        }
+        commands.clear();
+        script.clear();
+    }
+
     @Override
-    public void onSessionMessage(
+    public synchronized void onSessionMessage(
             final ClientSession session,
             final long timestamp,
             final DirectBuffer message,
             final int offset,
             final int length,
             final Header ignored) {
+        if (openedMsBySession.get(session.id()) <= resetMs) {
+            return;
+        }
         header.wrap(message, offset);
         final byte[] bytes = new byte[length];
         message.getBytes(offset, bytes);
@@ -175,7 +192,9 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
     public void onStart(final Cluster cluster, final Image snapshot) {}
 
     @Override
-    public void onSessionOpen(final ClientSession session, final long timestamp) {}
+    public void onSessionOpen(final ClientSession session, final long timestamp) {
+        openedMsBySession.put(session.id(), timestamp);
+    }
 
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason reason) {}
