@@ -65,11 +65,7 @@ class LostCommitTest {
 
     @Test
     void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
-        final int leader = loseACommit(member -> {
-            network.mute(cluster.aeronDirectory(member));
-            // A retransmission may already be on its way to the follower.
-            network.keepDropping(LOG_STREAM);
-        });
+        final int leader = loseACommit(member -> network.mute(cluster.aeronDirectory(member)));
         network.unmute();
         cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
         cluster.awaitNotice("member " + leader + " truncated its journal");
@@ -89,6 +85,7 @@ class LostCommitTest {
         }
         reportOldLog(oldLeader);
         cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
+        network.keepDropping(LOG_STREAM);
         cluster.stop(leader);
         network.heal();
         cluster.leader();
@@ -114,6 +111,7 @@ class LostCommitTest {
             cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
             assertThrows(TimeoutException.class, () -> write.get(500, TimeUnit.MILLISECONDS));
 
+            network.keepDropping(LOG_STREAM);
             removeLeader.accept(leader);
             assertEquals(position, cluster.member(follower).position(), "only that leader had the write");
             network.heal();
@@ -133,6 +131,7 @@ class LostCommitTest {
             assertThrows(WriteUnansweredException.class, () -> writer.write(payload("old", TAIL_LENGTH)));
             // On a busy machine, the client can give up before the leader has recorded the write.
             cluster.await("the unreplicated tail", () -> recordedPosition(leader) >= end);
+            network.keepDropping(LOG_STREAM);
             cluster.stop(leader);
             network.heal();
             return leader;

@@ -61,6 +61,9 @@ class FalseCommitTest {
         client.await(answer -> answer.requestId() == 6);
         final int leader = cluster.awaitLeader();
         final int follower = cluster.runningBut(leader).get(0);
+        assertTrue(
+                cluster.member(leader).counters().positionApplied() < TAIL_MESSAGES * GARBAGE.length,
+                "the old leader's tail was replicated");
         final List<Answer> received = new ArrayList<>();
         client.tell(received::add);
 
@@ -74,9 +77,8 @@ class FalseCommitTest {
         final long applied = cluster.member(leader).counters().positionApplied();
         await("the next sample", () -> cluster.member(leader).log().committed() >= applied);
 
-        network.mute(cluster.aeronDirectory(leader));
-        // A retransmission may already be on its way to the follower.
         network.keepDropping(LOG_STREAM);
+        network.mute(cluster.aeronDirectory(leader));
         network.heal();
         cluster.awaitLeader(List.of(oldLeader, follower));
         client.hear();
@@ -206,8 +208,8 @@ class FalseCommitTest {
         final long end = cluster.member(leader).counters().positionApplied();
         await("the longer log", () -> cluster.member(diverged).counters().positionApplied() >= end);
         cluster.skewLogTime(diverged);
-        cluster.stop(leader);
         network.keepDropping(LOG_STREAM);
+        cluster.stop(leader);
         network.heal();
         client.dropSession();
         assertEquals(diverged, cluster.awaitLeader());
@@ -232,6 +234,7 @@ class FalseCommitTest {
             client.send(client.bytes(GARBAGE));
         }
         await("the unreplicated tail", () -> cluster.member(leader).log().end() >= end);
+        network.keepDropping(LOG_STREAM);
         cluster.stop(leader);
         network.heal();
         client.dropSession();

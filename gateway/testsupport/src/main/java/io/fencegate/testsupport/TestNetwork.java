@@ -39,7 +39,7 @@ public final class TestNetwork implements AutoCloseable {
     private final Set<Set<Path>> brokenLinks = ConcurrentHashMap.newKeySet();
     private final Set<InboundStream> droppedStreams = ConcurrentHashMap.newKeySet();
     private final Set<Path> muted = ConcurrentHashMap.newKeySet();
-    private final Set<Publication> withLoss = ConcurrentHashMap.newKeySet();
+    private final Set<Publication> publications = ConcurrentHashMap.newKeySet();
     private final Set<Publication> droppedPublications = ConcurrentHashMap.newKeySet();
     private volatile boolean wasPartitioned;
 
@@ -93,9 +93,13 @@ public final class TestNetwork implements AutoCloseable {
         muted.add(driver);
     }
 
-    /** Goes on dropping the publications of a stream that have lost data, even after {@link #heal()}. */
+    /**
+     * Drops the data of a stream's existing publications at every driver, even after {@link #heal()}. A retransmission
+     * can wait in a socket after its sender has stopped. Call this before stopping a leader, or it may also apply to the
+     * next leader's publication.
+     */
     public void keepDropping(final int streamId) {
-        withLoss.stream()
+        publications.stream()
                 .filter(publication -> publication.streamId == streamId)
                 .forEach(droppedPublications::add);
     }
@@ -103,7 +107,6 @@ public final class TestNetwork implements AutoCloseable {
     /** Undoes {@link #mute} and {@link #keepDropping}. */
     public void unmute() {
         muted.clear();
-        withLoss.clear();
         droppedPublications.clear();
     }
 
@@ -134,12 +137,9 @@ public final class TestNetwork implements AutoCloseable {
 
     private boolean dropsData(final Path driver, final DataHeaderFlyweight header) {
         final Publication publication = new Publication(header.streamId(), header.sessionId());
-        if (droppedStreams.contains(new InboundStream(driver, header.streamId()))
-                || droppedPublications.contains(publication)) {
-            withLoss.add(publication);
-            return true;
-        }
-        return false;
+        publications.add(publication);
+        return droppedStreams.contains(new InboundStream(driver, header.streamId()))
+                || droppedPublications.contains(publication);
     }
 
     private void own(final Path driver, final DatagramChannel channel) {
