@@ -105,6 +105,21 @@ class LeaseCallsTest {
     }
 
     @Test
+    void theScriptIsNotUsedByASessionOfAnEarlierTest() {
+        sequencer.script.add(List.of(granted(20_000)));
+        client.acquire("orders", TTL, Duration.ZERO);
+        sequencer.reset();
+        sequencer.script.add(List.of(granted(20_000)));
+        sequencer.script.add(List.of(granted(20_000)));
+        client.offerAcquire("late", TTL, Duration.ZERO);
+        client.poll();
+
+        beHasty();
+        client.acquire("orders", TTL, Duration.ZERO);
+        assertEquals("orders", acquire(sequencer.commands.element()).resource());
+    }
+
+    @Test
     void aCommandWithoutAnAnswerIsRepeatedWithItsRequestId() {
         beHasty();
         sequencer.script.add(List.of());
