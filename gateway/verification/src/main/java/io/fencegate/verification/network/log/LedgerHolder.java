@@ -62,17 +62,9 @@ final class LedgerHolder implements LogState {
 
     void run(final BooleanSupplier isRunning) {
         log = client.log(RESOURCE, this);
-        long lastToken = 0;
+        final LeaseTurns turns = new LeaseTurns(() -> client.acquire(RESOURCE, TTL, Duration.ZERO), client::release);
         while (isRunning.getAsBoolean()) {
-            final Grant grant = client.acquire(RESOURCE, TTL, Duration.ZERO);
-            if (grant != null && grant.token() != lastToken) {
-                lastToken = grant.token();
-                hold(grant);
-            }
-            if (grant != null) {
-                // After a lost release, each acquire renews the old grant, which would keep the other standby out.
-                client.release(grant);
-            }
+            turns.take(this::hold);
             for (int i = 0; i < 4; i++) {
                 log.poll();
                 client.poll(PACE_MS);

@@ -6,7 +6,9 @@ import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.network.client.RecordedClient;
 import io.fencegate.verification.network.log.Coverage.Case;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Locks more names in turn than the fence table holds, so that each fence is reclaimed before its name returns. It writes
@@ -29,22 +31,20 @@ final class ShortLivedNames {
     }
 
     void run(final BooleanSupplier isRunning) {
+        final List<LeaseTurns> names = IntStream.range(0, NAMES)
+                .mapToObj(i -> new LeaseTurns(() -> client.acquire("job-" + i, TTL, Duration.ZERO), client::release))
+                .toList();
         for (int turn = 0; isRunning.getAsBoolean(); turn++) {
             final int index = turn % NAMES;
             final Grant stale = turn / NAMES % 2 == 0 ? beforeLast[index] : last[index];
             if (stale != null && client.openStale(stale)) {
                 coverage.add(Case.STALE_NAME);
             }
-            final Grant grant = client.acquire("job-" + index, TTL, Duration.ZERO);
-            if (grant != null && (last[index] == null || last[index].token() != grant.token())) {
+            names.get(index).take(grant -> {
                 beforeLast[index] = last[index];
                 last[index] = grant;
                 hold(grant, index % 2 == 0, isRunning);
-            }
-            if (grant != null) {
-                // Also an old grant, which the acquire has renewed because its release was lost.
-                client.release(grant);
-            }
+            });
             client.poll(PACE_MS);
         }
     }
