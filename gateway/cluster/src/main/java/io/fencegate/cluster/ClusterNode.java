@@ -33,12 +33,13 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -222,7 +223,7 @@ public final class ClusterNode implements AutoCloseable {
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(
                 container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitEndOfStream : null);
-        CloseHelper.closeAll(archive, driver, () -> recordProgress(OptionalLong.empty()), directories);
+        CloseHelper.closeAll(archive, driver, () -> recordProgress(Optional.empty()), directories);
     }
 
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
@@ -329,10 +330,10 @@ public final class ClusterNode implements AutoCloseable {
         });
     }
 
-    private void recordProgress(final OptionalLong nowMs) {
+    private void recordProgress(final Optional<LongSupplier> clockMs) {
         if (consensusModule != null) {
             try {
-                directories.recordProgress(maintenance.log(), nowMs);
+                directories.recordProgress(maintenance.log(), clockMs);
             } catch (final CorruptFileException | UncheckedIOException e) {
                 // The running node works from memory. The next start checks the files, when none is being written.
                 errors.onError(e);
@@ -450,7 +451,7 @@ public final class ClusterNode implements AutoCloseable {
 
         @Override
         public void onTick() {
-            recordProgress(OptionalLong.of(contexts.clock().time()));
+            recordProgress(Optional.of(contexts.clock()::time));
             if (joinWatchdog.isStuck(contexts.clock().time())) {
                 onStopped(
                         config.memberId(),

@@ -24,8 +24,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.BufferUtil;
@@ -155,13 +156,13 @@ final class NodeDirectories implements AutoCloseable {
     /**
      * Records what the next start checks the files against. Call it only after the consensus module has created them.
      *
-     * @param nowMs the time on the node's clock, or empty once the consensus module has stopped
+     * @param clockMs the node's clock, or empty once the consensus module has stopped
      */
-    void recordProgress(final LogPositions log, final OptionalLong nowMs) {
+    void recordProgress(final LogPositions log, final Optional<LongSupplier> clockMs) {
         try {
             commitMark.update(Math.min(log.committed(), log.end()));
-            if (nowMs.isPresent()) {
-                metadataCopy.update(log.end(), nowMs.getAsLong());
+            if (clockMs.isPresent()) {
+                metadataCopy.update(log.end(), clockMs.get());
             } else {
                 metadataCopy.update(log.end());
             }

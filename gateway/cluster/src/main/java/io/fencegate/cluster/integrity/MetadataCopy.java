@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * A checksummed copy of the vote and of {@code recording.log}, which have no checksums of their own. The copy may lag,
@@ -65,11 +66,15 @@ public final class MetadataCopy {
      * Does the same for a running node, but leaves a very recent vote to a later call. Another vote could still follow
      * with the same timestamp, which would look like a damaged term.
      *
-     * @param nowMs the time on the clock that timestamps the votes
+     * @param clockMs the clock that timestamps the votes
      */
-    public void update(final long logEnd, final long nowMs) throws IOException {
+    public void update(final long logEnd, final LongSupplier clockMs) throws IOException {
+        // The thread can be delayed on either side of the read.
+        final long beforeMs = clockMs.getAsLong();
         final Vote found = Vote.read(cluster);
-        replace(Math.abs(nowMs - found.timestamp()) < VOTE_AGE_MIN_MS ? vote : found, logEnd);
+        final boolean isRecent = found.timestamp() > beforeMs - VOTE_AGE_MIN_MS
+                && found.timestamp() < clockMs.getAsLong() + VOTE_AGE_MIN_MS;
+        replace(isRecent ? vote : found, logEnd);
     }
 
     private void replace(final Vote found, final long logEnd) throws IOException {

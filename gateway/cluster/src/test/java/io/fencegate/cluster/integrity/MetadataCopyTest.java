@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The copy is taken while Aeron may be writing the originals. */
 class MetadataCopyTest {
@@ -36,15 +39,17 @@ class MetadataCopyTest {
         }
     }
 
-    @Test
-    void twoVotesInOneMillisecondAreNotTakenForDamage(@TempDir final Path directory) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"2000, 2000", "1800, 2000", "2000, 2200"})
+    void twoVotesInOneMillisecondAreNotTakenForDamage(
+            final long beforeReadMs, final long afterReadMs, @TempDir final Path directory) throws IOException {
         Files.createFile(directory.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         try (NodeStateFile votes = new NodeStateFile(directory.toFile(), true, 0)) {
             final MetadataCopy copy = new MetadataCopy(directory, directory);
             votes.updateCandidateTermId(4, 0, 2000);
-            copy.update(0, 2000);
+            copy.update(0, LongStream.of(beforeReadMs, afterReadMs).iterator()::nextLong);
             votes.updateCandidateTermId(5, 0, 2000);
-            assertDoesNotThrow(() -> new MetadataCopy(directory, directory).update(0, 2100));
+            assertDoesNotThrow(() -> new MetadataCopy(directory, directory).update(0, () -> 2100));
 
             votes.updateCandidateTermId(7, 0, 2000);
             assertThrows(CorruptFileException.class, () -> new MetadataCopy(directory, directory).update(0));
@@ -56,7 +61,7 @@ class MetadataCopyTest {
         Files.createFile(directory.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         try (NodeStateFile votes = new NodeStateFile(directory.toFile(), true, 0)) {
             votes.updateCandidateTermId(4, 0, 9000);
-            new MetadataCopy(directory, directory).update(0, 2000);
+            new MetadataCopy(directory, directory).update(0, () -> 2000);
 
             votes.updateCandidateTermId(0, 0, 9000);
             assertThrows(CorruptFileException.class, () -> new MetadataCopy(directory, directory).update(0));
