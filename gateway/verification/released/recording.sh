@@ -1,0 +1,57 @@
+# Shared by the record scripts of each release's folder, which source it. Their first argument is the release's directory.
+# shellcheck shell=bash
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+release=$(cd "$1" && pwd)
+work=$(mktemp -d)
+trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
+export FENCEGATE_CACHE=$work/cache LC_ALL=C.UTF-8 PATH=$release/bin:$PATH
+
+begin() { mkdir "$work/$1" && cd "$work/$1"; }
+
+# Writes api.jar from the given modules of a built checkout. The array "unmarked" may name further public packages.
+record_api() {
+  local modules=("${@/#/$release/}")
+  begin api
+  for module in "${modules[@]}"; do cp -r "$module/target/classes/io" .; done
+
+  # The public types of each package that is marked as public API, and each type that is marked itself.
+  shopt -s nullglob
+  {
+    grep -rl '\* Public API:' "${modules[@]/%//src/main/java}" | sed -E 's|.*/src/main/java/||; s|\.java$||'
+    for package in ${unmarked[@]+"${unmarked[@]}"}; do echo "$package/package-info"; done
+  } | while read -r marked; do
+    case $marked in
+      */package-info) printf '%s\n' "${marked%/*}"/*.class ;;
+      *) printf '%s\n' "$marked".class "$marked"\$*.class ;;
+    esac
+  done | xargs javap -public | sed -nE 's/^public [a-z -]*(class|interface) ([^ <]+).*/\2/p' | sort -u >api
+
+  # Every type that their signatures expose.
+  until cmp -s api before; do
+    cp api before
+    xargs javap -protected -cp . <before | grep -oE 'io\.fencegate\.[A-Za-z0-9_.$]*[A-Za-z0-9]' | sort -u >api
+  done
+  tr . / <api | sed 's/$/.class/' >files
+  jar cfM "$here/api.jar" @files
+}
+
+# The rest runs an unpacked distribution on the current directory.
+up() {
+  fencegate up --dir . --set journal.segment.length=1m --set fences.capacity=4 "$@" &
+  until [ -f endpoints.properties ]; do kill -0 $!; sleep 0.1; done
+}
+down() { kill $! && wait $!; }
+call() { fencegate "$@" --dir . --set client.label=recorder; }
+write() { call write "$1" --ticket "$(cat "$1.ticket")"; }
+hold() { call acquire "$1" --ttl 24h >"$1.ticket"; }
+store() { tar czSf "$here/$1.tar.gz" --owner=0 --group=0 --exclude=run --exclude='*.lnk' "${@:2}"; }
+snapshot() { java "@$release/tuning/jvm/required.args" -cp "$release/lib/*" io.aeron.cluster.ClusterTool "$1" snapshot; }
+
+# A resource with records, a deleted one, and idle ones, of which the table of four has to reclaim some.
+churn() {
+  hold "kept-$1" && seq 3 | write "kept-$1"
+  hold "deleted-$1" && echo gone | write "deleted-$1"
+  call delete "deleted-$1" --ticket "$(cat "deleted-$1.ticket")"
+  for name in "idle-$1-"{a,b,c}; do hold "$name" && write "$name" </dev/null; done
+}
