@@ -72,7 +72,7 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports and cycles. -->
+            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-zookeeper</artifactId>
             <version>${project.version}</version>
@@ -85,7 +85,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports and cycles. -->
+            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-etcd</artifactId>
             <version>${project.version}</version>
@@ -98,7 +98,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports and cycles. -->
+            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-micrometer</artifactId>
             <scope>test</scope>
@@ -110,7 +110,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports and cycles. -->
+            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-shedlock</artifactId>
             <scope>test</scope>
@@ -122,7 +122,7 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports and cycles. -->
+            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-spring-boot-starter</artifactId>
             <scope>test</scope>
@@ -176,6 +176,25 @@
         <dependency>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- These three have the supertypes of the integrations, which japicmp loads. -->
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-core</artifactId>
+            <version>${micrometer.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-core</artifactId>
+            <version>${shedlock.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.integration</groupId>
+            <artifactId>spring-integration-core</artifactId>
+            <version>${spring-integration.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -1,2 +1,2 @@
-/** Micrometer meters for the Java client. */
+/** Public API: Micrometer meters for the Java client. */
 package io.fencegate.micrometer;

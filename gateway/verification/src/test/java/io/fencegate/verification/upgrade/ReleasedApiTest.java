@@ -32,10 +32,13 @@ class ReleasedApiTest {
     @ParameterizedTest
     @CsvSource({
         "released/api.jar, io.fencegate.client.error.WaitCancelledException",
-        "released/ba6cda11/api.jar, io.fencegate.core.grant.Token"
+        "released/ba6cda11/api.jar, io.fencegate.core.grant.Token",
+        "released/e52a50a0/api.jar, io.fencegate.client.error.WaitCancelledException"
     })
     void onlyAClassThatIsLeftOutOnPurposeIsIncompatible(final File released, final String leftOut) throws IOException {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        // Annotations do not affect linking, and comparing them would need all of Spring Boot.
+        options.setNoAnnotations(true);
         options.getClassPathEntries()
                 .addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
 
