@@ -168,6 +168,11 @@ public final class SharedFeed implements RecordFeed {
         return loop.locked(cursor, FetchCursor::offsetFirst);
     }
 
+    /** See {@link FetchCursor#offsetNext}. */
+    public long offsetNext() {
+        return loop.locked(cursor, FetchCursor::offsetNext);
+    }
+
     /** See {@link FetchCursor#offsetToDeliver}. */
     public long offsetToDeliver() {
         return loop.locked(cursor, FetchCursor::offsetToDeliver);
