@@ -148,8 +148,13 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Starts to replace a held lease whose token is not above a gateway's fence. */
     public void heal(final Grant refused, final Fence fence, final long realNs) {
+        healAs(refused.clientId(), refused, fence, realNs);
+    }
+
+    /** Like {@link #heal}, but acquires the new lease for another holder than the refused grant's. */
+    public void healAs(final long holderId, final Grant refused, final Fence fence, final long realNs) {
         start(State.HEALING, refused, realNs);
-        heal = new HealSession(refused, fence, engine.requestIds());
+        heal = new HealSession(refused, holderId, fence, engine.requestIds());
         wake();
     }
 

@@ -25,10 +25,14 @@ import io.fencegate.core.grant.LeaseVerdict;
  * <p>Only the holder that the sequencer confirms continues, so a client that was paused past the end of its lease
  * cannot regain it this way. Each command is issued once, and a refusal ends the heal.
  *
+ * <p>A holder that acquires again gets its own grant. So only the process that acquired the refused grant may keep its
+ * client ID: that process can acquire again at any time, and would share the grant of any other healer.
+ *
  * <p>Not thread-safe.
  */
 public final class HealSession {
     private final Grant grant;
+    private final long holderId;
     private final Fence fence;
     private final RequestIds requestIds;
     private LeaseCommand command;
@@ -36,14 +40,27 @@ public final class HealSession {
     private LeaseLoss loss;
 
     /**
-     * Creates a heal that has not sent anything yet.
+     * Creates a heal that keeps the grant's client ID, and has not sent anything yet.
      *
      * @param grant the grant that the gateway refused
      * @param fence the fence that refused it, with its proof
      * @param requestIds the source of the commands' request IDs
      */
     public HealSession(final Grant grant, final Fence fence, final RequestIds requestIds) {
+        this(grant, grant.clientId(), fence, requestIds);
+    }
+
+    /**
+     * Creates a heal that has not sent anything yet.
+     *
+     * @param grant the grant that the gateway refused
+     * @param holderId the client ID of the new grant
+     * @param fence the fence that refused it, with its proof
+     * @param requestIds the source of the commands' request IDs
+     */
+    public HealSession(final Grant grant, final long holderId, final Fence fence, final RequestIds requestIds) {
         this.grant = grant;
+        this.holderId = holderId;
         this.fence = fence;
         this.requestIds = requestIds;
     }
@@ -103,7 +120,7 @@ public final class HealSession {
     private void onReleased(final LeaseAnswer response) {
         if (response.verdict() == LeaseVerdict.RELEASED) {
             state = HealState.ACQUIRING;
-            command = LeaseCommand.acquire(grant.clientId(), requestIds.next(), grant.resource(), grant.ttlMs(), 0);
+            command = LeaseCommand.acquire(holderId, requestIds.next(), grant.resource(), grant.ttlMs(), 0);
         } else if (response.verdict() == LeaseVerdict.LEASE_LOST) {
             markLost(response.end(), response.token(), response.holder());
         } else {
@@ -156,6 +173,6 @@ public final class HealSession {
             return null;
         }
         final LeaseAnswer response = command.answer();
-        return new Grant(grant.resource(), response.token(), grant.clientId(), response.ttlMs(), response.seal());
+        return new Grant(grant.resource(), response.token(), holderId, response.ttlMs(), response.seal());
     }
 }
