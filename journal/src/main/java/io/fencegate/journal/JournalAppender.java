@@ -251,13 +251,13 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a refused request, for auditing.
+     * Appends a refused request, for auditing. A reopen, which is stored like one, may use the reserve for fences.
      *
      * @param refusal the refusal, which is not retained
      * @return the record's position
      */
     public long appendRefused(final Refusal refusal) {
-        return append(nextEncoder().encodeRefused(refusal), false);
+        return append(nextEncoder().encodeRefused(refusal), refusal.verdictCode() == RecordView.REOPENED_VERDICT_CODE);
     }
 
     /**

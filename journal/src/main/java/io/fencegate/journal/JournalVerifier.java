@@ -158,6 +158,7 @@ public final class JournalVerifier implements AutoCloseable {
             case FENCE_RAISED -> fencesRaised++;
             case FENCE_RECLAIMED -> LOGGER.trace("fence reclaimed: position={}", record.position());
             case RESOURCE_TRIMMED, OFFSETS_ASSIGNED -> LOGGER.trace("offsets change: position={}", record.position());
+            case RESOURCE_REOPENED -> LOGGER.trace("resource reopened: position={}", record.position());
             case WRITE_ACCEPTED -> onAccepted(record);
             case REQUEST_REFUSED -> {
                 if (!record.isPlaceholder()) {

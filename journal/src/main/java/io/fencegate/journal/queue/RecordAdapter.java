@@ -201,7 +201,8 @@ public final class RecordAdapter {
             return false;
         }
         refused.wrap(buffer, block, header.blockLength(), header.version());
-        record.clear(RecordView.Kind.REQUEST_REFUSED)
+        final boolean isReopen = refused.verdict() == RecordView.REOPENED_VERDICT_CODE;
+        record.clear(isReopen ? RecordView.Kind.RESOURCE_REOPENED : RecordView.Kind.REQUEST_REFUSED)
                 .grant(refused.token(), refused.clientId(), 0)
                 .write(refused.sequence(), 0)
                 .refusal(refused.verdict(), refused.fenceToken(), refused.omitted());

@@ -217,6 +217,7 @@ public final class FenceLedger implements AutoCloseable {
             case FENCE_RAISED -> applyRaised(record);
             case FENCE_RECLAIMED -> reclaim(record.handle(), record.token(), true);
             case REQUEST_REFUSED -> record.handle() == RecordView.NO_HANDLE ? null : unknown(record.handle());
+            case RESOURCE_REOPENED -> unknown(record.handle());
             case RESOURCE_TRIMMED -> applyTrimmed(record);
             case OFFSETS_ASSIGNED -> applyAssigned(record);
             case GENERATION_STARTED -> {

@@ -26,6 +26,9 @@ public final class RecordView {
     /** The {@link #verdictCode()} of a {@linkplain #isPlaceholder() placeholder}: that of {@code WRONG_PARTITION}. */
     public static final int PLACEHOLDER_VERDICT_CODE = 37;
 
+    /** Internal: the verdict code that makes a stored refusal a {@link Kind#RESOURCE_REOPENED}: that of {@code OPENED}. */
+    public static final int REOPENED_VERDICT_CODE = 3;
+
     private static final int DELETION_CRC = -1;
 
     /** The type of a record. */
@@ -51,7 +54,13 @@ public final class RecordView {
          * The leader of an upgraded cluster set a resource's offsets for all members. A record without a handle follows
          * the last resource.
          */
-        OFFSETS_ASSIGNED
+        OFFSETS_ASSIGNED,
+
+        /**
+         * A session opened a resource with the token of its fence. The resource's writes and trims come from that
+         * session's label and principal, up to its next such record or fence.
+         */
+        RESOURCE_REOPENED
     }
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
@@ -462,8 +471,8 @@ public final class RecordView {
     }
 
     /**
-     * Returns the label of the client that raised the fence or sent the refused request. The client chose it, and the
-     * gateway does not verify it. Allocates a string.
+     * Returns the label of the client that raised the fence, reopened the resource or sent the refused request. The
+     * client chose it, and the gateway does not verify it. Allocates a string.
      *
      * @return the label; empty for other kinds, and if none was recorded
      */
@@ -472,7 +481,8 @@ public final class RecordView {
     }
 
     /**
-     * Returns the login name of the client that raised the fence or sent the refused request. Allocates a string.
+     * Returns the login name of the client that raised the fence, reopened the resource or sent the refused request.
+     * Allocates a string.
      *
      * @return the principal; empty for other kinds, and if none was recorded
      */

@@ -191,6 +191,7 @@ final class RowPrinter {
             case FENCE_RECLAIMED -> "fenceReclaimed";
             case WRITE_ACCEPTED -> "writeAccepted";
             case REQUEST_REFUSED -> "requestRefused";
+            case RESOURCE_REOPENED -> "resourceReopened";
             case RESOURCE_TRIMMED -> "resourceTrimmed";
             case OFFSETS_ASSIGNED -> "offsetsAssigned";
             case DEFECT -> throw new IllegalStateException("not a verified record: kind=" + kind);

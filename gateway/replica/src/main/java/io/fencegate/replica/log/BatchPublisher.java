@@ -236,6 +236,11 @@ final class BatchPublisher implements Proposals {
     }
 
     @Override
+    public void appendReopened(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        addUsingReserve(next().encodeRefused(values.reopened(handle, open, identity)));
+    }
+
+    @Override
     public long logFence(final int handle, final OpenRequest open) {
         return requestBarrier();
     }

@@ -198,7 +198,7 @@ public final class ReplicaState {
                 assignOffsets(record);
                 journal.append(record);
             }
-            case REQUEST_REFUSED, RESOURCE_TRIMMED -> journal.append(record);
+            case REQUEST_REFUSED, RESOURCE_REOPENED, RESOURCE_TRIMMED -> journal.append(record);
             default -> throw new IllegalStateException("the log holds an unexpected record: kind=" + record.kind());
         }
     }

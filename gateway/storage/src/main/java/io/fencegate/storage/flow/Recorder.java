@@ -85,6 +85,12 @@ public interface Recorder {
     }
 
     /**
+     * Journals the identity of a session that opens a resource with the token of its fence. It takes no more room than
+     * a fence. By default the identity is dropped. The arguments are valid only during the call.
+     */
+    default void appendReopened(final int handle, final OpenRequest open, final SessionIdentity identity) {}
+
+    /**
      * Appends a raised fence to the fence log. Returns the offset that must be synced before the open's response is
      * sent.
      */

@@ -126,6 +126,11 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
+    public void appendReopened(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        appender.appendRefused(values.reopened(handle, open, identity));
+    }
+
+    @Override
     public long logFence(final int handle, final OpenRequest open) {
         ceiling.onRaised(open.token());
         return fenceLog.append(

@@ -4,6 +4,7 @@ import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.session.SessionIdentity;
 import org.agrona.DirectBuffer;
@@ -26,6 +27,13 @@ public final class RecordValues {
     /** Describes a raised fence, with the identity of the session that sent the open. */
     public RaisedFence of(final int handle, final OpenRequest open, final SessionIdentity identity) {
         return of(handle, open).identity(identity.label(), identity.principal());
+    }
+
+    /** Describes a reopen. It has the layout of a refusal, which the members of every release can apply. */
+    public Refusal reopened(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        return refusal.request(RecordView.REOPENED_VERDICT_CODE, open.token(), 0, open.clientId())
+                .resource(handle, open.token())
+                .identity(identity.label(), identity.principal());
     }
 
     /** Describes a refusal. */
