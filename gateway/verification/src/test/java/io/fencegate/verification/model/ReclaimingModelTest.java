@@ -32,6 +32,9 @@ class ReclaimingModelTest {
             new Rule("minimum is exclusive", "NoRepeat", LARGE),
             new Rule("fences without a record only", "RecordsKept", LARGE),
             new Rule("durable deletions only", "RecordsKept", LARGE),
+            new Rule("unmarked fences only", "MarksKept", SMALL),
+            new Rule("recovery restores marks", "MarksKept", SMALL),
+            new Rule("a deletion frees a marked name", "DeletedNamesAreFree", SMALL),
             new Rule("unused fences only", "HoldersUndisturbed", LARGE));
 
     @TempDir
@@ -48,10 +51,12 @@ class ReclaimingModelTest {
     @Test
     void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
         final TlcResult result = check(
-                "nothing", "NoStaleToken NoRepeat RecordsKept HoldersUndisturbed", TestForm.IS_FULL ? LARGE : SMALL);
+                "nothing",
+                "NoStaleToken NoRepeat RecordsKept MarksKept DeletedNamesAreFree HoldersUndisturbed",
+                TestForm.IS_FULL ? LARGE : SMALL);
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
-        assertEquals(TestForm.IS_FULL ? 80_262 : 3134, result.distinctStates(), result.output());
+        assertEquals(TestForm.IS_FULL ? 214_566 : 4902, result.distinctStates(), result.output());
     }
 
     @ParameterizedTest
