@@ -186,7 +186,7 @@
         <field name="journaled" id="12" type="flag" description="1 if the journal holds this fence at or below the checkpoint's position; 0 if only the fence log does"/>
         <field name="reclaimJournaled" id="14" type="flag" sinceVersion="3" description="1 if the journal holds the handle's last reclaim, or there was none"/>
         <field name="reclaimedToken" id="15" type="int64" sinceVersion="3" description="The last fence that was reclaimed from this handle, or 0"/>
-        <field name="kept" id="16" type="flag" sinceVersion="4" description="1 if retention must keep the records from offsetTrimmed on"/>
+        <field name="kept" id="16" type="flag" sinceVersion="4" description="Not 0 if retention must keep the records from offsetTrimmed on; 2 if the last record is a deletion that a trim has followed"/>
         <field name="offsetTrimmed" id="17" type="int64" sinceVersion="4" description="The lowest offset that may be read"/>
         <field name="offsetNext" id="18" type="int64" sinceVersion="4" description="The offset of the next accepted write"/>
         <field name="incarnation" id="19" type="int64" sinceVersion="4" description="Position of the record with which the offsets began; 0 if there is no record"/>

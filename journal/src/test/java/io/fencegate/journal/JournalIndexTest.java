@@ -53,6 +53,8 @@ class JournalIndexTest implements IndexListener {
 
         /** The position of the trim that marked it as kept, or 0. */
         long positionKept;
+
+        boolean isTrimmedSinceDeletion;
     }
 
     @TempDir
@@ -197,6 +199,7 @@ class JournalIndexTest implements IndexListener {
             final int before = random.nextBoolean() ? 0 : random.nextInt(resource.log.size() + 1);
             final long position = journal.appender().appendTrimmed(resource.handle, resource.token, before);
             resource.offsetTrimmed = Math.max(resource.offsetTrimmed, before);
+            resource.isTrimmedSinceDeletion = true;
             resource.positionKept = resource.positionKept == 0 ? position : resource.positionKept;
         } else if (kind == 2) {
             final long last =
@@ -244,6 +247,7 @@ class JournalIndexTest implements IndexListener {
         rig.delete(journal, resource.handle, resource.token, resource.sequence + 1);
         note(resource, journal.position(), 0);
         resource.log.clear();
+        resource.isTrimmedSinceDeletion = false;
         resource.offsetTrimmed = 0;
     }
 
@@ -343,7 +347,8 @@ class JournalIndexTest implements IndexListener {
         }
         assertEquals(
                 resources.keySet().stream()
-                        .filter(name -> !resources.get(name).log.isEmpty())
+                        .filter(name ->
+                                !resources.get(name).log.isEmpty() || resources.get(name).isTrimmedSinceDeletion)
                         .toList(),
                 listed);
     }

@@ -151,7 +151,8 @@ final class CheckpointFile implements AutoCloseable {
             resource.reclaimed(entry.reclaimedToken(), entry.reclaimJournaled() != 0);
         }
         if (hasOffsets) {
-            resource.offsets(entry.offsetTrimmed(), entry.offsetNext(), entry.incarnation(), entry.kept() != 0);
+            resource.offsets(entry.offsetTrimmed(), entry.offsetNext(), entry.incarnation(), false)
+                    .kept(entry.kept());
         } else {
             resource.estimateOffsets();
         }

@@ -127,7 +127,7 @@ final class EntryEncoder {
                 .journaled((short) (resource.isJournaled() ? 1 : 0))
                 .reclaimJournaled((short) (resource.isReclaimJournaled() ? 1 : 0))
                 .reclaimedToken(resource.reclaimedToken())
-                .kept((short) (resource.isKept() ? 1 : 0))
+                .kept((short) resource.kept())
                 .offsetTrimmed(resource.offsetTrimmed())
                 .offsetNext(resource.offsetNext())
                 .incarnation(resource.incarnation())

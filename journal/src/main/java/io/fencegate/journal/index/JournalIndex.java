@@ -134,6 +134,8 @@ public final class JournalIndex implements AutoCloseable {
         if (record.kind() == RecordView.Kind.WRITE_ACCEPTED || record.kind() == RecordView.Kind.FENCE_RECLAIMED) {
             names.update(handle);
             listener.onChange(handle);
+        } else if (record.kind() == RecordView.Kind.RESOURCE_TRIMMED) {
+            names.update(handle);
         }
     }
 
@@ -257,7 +259,7 @@ public final class JournalIndex implements AutoCloseable {
         return log;
     }
 
-    /** Returns the order of the resources that have a record. */
+    /** Returns the order of the resources that have a record or a mark. */
     public NameOrder names() {
         return names;
     }

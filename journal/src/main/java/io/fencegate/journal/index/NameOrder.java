@@ -3,6 +3,7 @@ package io.fencegate.journal.index;
 import io.fencegate.journal.index.segment.IndexPendingException;
 import io.fencegate.journal.index.segment.LongArray;
 import io.fencegate.journal.recovery.FenceLedger;
+import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecordView;
 import java.security.SecureRandom;
 import org.agrona.DirectBuffer;
@@ -10,8 +11,8 @@ import org.agrona.collections.Hashing;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The handles of the resources that have a record, in byte order of their names: a treap outside the heap. It is built
- * on first use and then kept up to date, so a page of a list costs the same wherever it starts.
+ * The handles of the resources that have a record or a mark, in byte order of their names: a treap outside the heap. It
+ * is built on first use and then kept up to date, so a page of a list costs the same wherever it starts.
  */
 public final class NameOrder implements AutoCloseable {
     private static final int NONE = RecordView.NO_HANDLE;
@@ -25,6 +26,7 @@ public final class NameOrder implements AutoCloseable {
 
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer other = new UnsafeBuffer(0, 0);
+    private final FenceState resource = new FenceState();
     private final long seed = new SecureRandom().nextLong();
     private final FenceLedger ledger;
     private int root = NONE;
@@ -57,12 +59,12 @@ public final class NameOrder implements AutoCloseable {
         return found;
     }
 
-    /** Adds or removes a handle whose resource may have got its first record, or been deleted. */
+    /** Adds or removes a handle whose resource may have got its first record or a mark, or been deleted. */
     void update(final int handle) {
         if (handle >= nodes.size()) {
             return;
         }
-        if (ledger.offsetNext(handle) == 0) {
+        if (ledger.offsetNext(handle) == 0 && !ledger.read(handle, resource).isMarkedEmpty()) {
             remove(handle);
         } else if (nodes.get(handle) == 0) {
             ledger.name(handle, name);

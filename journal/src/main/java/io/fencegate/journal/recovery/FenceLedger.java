@@ -77,7 +77,7 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putInt(slot + LAST_PAYLOAD_CRC, resource.lastPayloadCrc());
         UnsafeApi.putInt(slot + RUNNING_CRC, resource.runningCrc());
         putOffsets(slot, resource.offsetTrimmed(), resource.offsetNext(), resource.incarnation());
-        UnsafeApi.putLong(slot + KEPT, resource.isKept() ? 1 : 0);
+        UnsafeApi.putLong(slot + KEPT, resource.kept());
         journaled = memory.size();
         logged = memory.size();
         return null;
@@ -328,6 +328,9 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     private static void count(final long slot, final RecordView record) {
+        if (UnsafeApi.getLong(slot + KEPT) == FenceState.KEPT_AFTER_DELETION) {
+            UnsafeApi.putLong(slot + KEPT, FenceState.KEPT);
+        }
         if (record.isDeletion()) {
             putOffsets(slot, 0, 0, 0);
             return;
@@ -355,7 +358,8 @@ public final class FenceLedger implements AutoCloseable {
         }
         UnsafeApi.putLong(
                 slot + OFFSET_TRIMMED, Math.max(UnsafeApi.getLong(slot + OFFSET_TRIMMED), record.offsetTrimmed()));
-        UnsafeApi.putLong(slot + KEPT, 1);
+        final boolean isDeleted = UnsafeApi.getLong(slot + LAST_LOCATOR) == FenceState.DELETION_LOCATOR;
+        UnsafeApi.putLong(slot + KEPT, isDeleted ? FenceState.KEPT_AFTER_DELETION : FenceState.KEPT);
         return null;
     }
 
@@ -504,7 +508,8 @@ public final class FenceLedger implements AutoCloseable {
                         UnsafeApi.getLong(slot + OFFSET_TRIMMED),
                         UnsafeApi.getLong(slot + OFFSET_NEXT),
                         UnsafeApi.getLong(slot + INCARNATION),
-                        UnsafeApi.getLong(slot + KEPT) != 0)
+                        false)
+                .kept((int) UnsafeApi.getLong(slot + KEPT))
                 .lastRecord(
                         UnsafeApi.getLong(slot + LAST_GENERATION),
                         UnsafeApi.getLong(slot + LAST_POSITION),

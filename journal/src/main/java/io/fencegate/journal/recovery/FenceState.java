@@ -13,6 +13,11 @@ public final class FenceState {
     /** The locator of a deletion, which is never read back. */
     static final long DELETION_LOCATOR = -1;
 
+    static final int KEPT = 1;
+
+    /** The last record is a deletion, and a trim has followed it. Earlier releases read this as {@link #KEPT}. */
+    static final int KEPT_AFTER_DELETION = 2;
+
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private int handle;
     private long token;
@@ -31,7 +36,7 @@ public final class FenceState {
     private long offsetTrimmed;
     private long offsetNext;
     private long incarnation;
-    private boolean isKept;
+    private int kept;
 
     public FenceState() {}
 
@@ -85,7 +90,12 @@ public final class FenceState {
         offsetTrimmed = newTrimmed;
         offsetNext = newNext;
         incarnation = newIncarnation;
-        isKept = newIsKept;
+        return kept(newIsKept ? KEPT : 0);
+    }
+
+    /** Sets {@link #kept()}. Call it after {@link #offsets}. */
+    public FenceState kept(final int newKept) {
+        kept = newKept;
         return this;
     }
 
@@ -211,6 +221,16 @@ public final class FenceState {
 
     /** {@return whether a holder has trimmed the resource, so that retention must keep its untrimmed records} */
     public boolean isKept() {
-        return isKept;
+        return kept != 0;
+    }
+
+    /** {@return the mark as a checkpoint stores it: 0 for none, 2 for one that follows a deletion, and otherwise 1} */
+    public int kept() {
+        return kept;
+    }
+
+    /** {@return whether there is no record, and the resource was marked as kept since its last deletion} */
+    public boolean isMarkedEmpty() {
+        return lastPosition == 0 ? isKept() : kept == KEPT_AFTER_DELETION;
     }
 }

@@ -257,7 +257,7 @@ final class ClientErrors {
             case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource, or it was deleted";
             case TABLE_FULL ->
                 "the gateway's fence table is full; raise fences.capacity or fences.names.length,"
-                        + " or delete resources";
+                        + " or delete resources; fencegate list shows them, also empty ones that are marked as kept";
             case WRONG_PARTITION ->
                 "the resource belongs to another partition than this gateway;"
                         + " list the gateways of all partitions in order, separated by semicolons, in --url, --gateway or"

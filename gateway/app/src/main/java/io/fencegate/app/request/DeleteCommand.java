@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
         name = "delete",
         description = {
             "Delete a resource.",
-            "Reads find nothing afterwards, and the gateway may reclaim the resource's place in its fence table."
+            "Reads find nothing afterwards, and the gateway may reclaim the resource's place in its fence table,"
+                    + " together with a mark as kept."
                     + " Older tokens stay refused. Its records stay in the journal until retention removes them.",
             "",
             "With a ticket or a token, deletes as that holder. Otherwise acquires the lease for the deletion;"

@@ -15,12 +15,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code fencegate list}: lists the resources that have records. */
+/** {@code fencegate list}: lists the resources that have records or are marked as kept. */
 @Command(
         name = "list",
         description = {
             "List resources with their offsets, size, fence and last write.",
             "Lists all partitions in name order, or fails. Includes only names that the login may use.",
+            "A resource without records is listed if it was marked as kept, and not deleted since.",
         },
         footer = {
             "",
@@ -95,6 +96,7 @@ public final class ListCommand extends ClientCommand {
                 .put("kept", resource.isKept())
                 .putExact("fenceToken", resource.fenceToken());
         final boolean isTimeKnown = resource.lastWriteNs() != 0;
+        final String noTime = resource.nextOffset() == 0 ? "none" : "unknown";
         print(
                 isTimeKnown ? json.put("lastWrite", lastWrite.toString()) : json,
                 String.format(
@@ -105,6 +107,6 @@ public final class ListCommand extends ClientCommand {
                         resource.bytes(),
                         resource.isKept() ? "yes" : "no",
                         Formats.token(resource.fenceToken()),
-                        isTimeKnown ? lastWrite.truncatedTo(ChronoUnit.SECONDS) : "unknown"));
+                        isTimeKnown ? lastWrite.truncatedTo(ChronoUnit.SECONDS) : noTime));
     }
 }

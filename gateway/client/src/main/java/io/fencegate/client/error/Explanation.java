@@ -58,7 +58,8 @@ record Explanation(String problem, String advice) {
             case TABLE_FULL ->
                 new Explanation(
                         "The gateway's fence table is full",
-                        "Delete resources, close writers, or increase its capacity.");
+                        "Delete resources, close writers, or increase its capacity. fencegate list shows the resources, also"
+                                + " empty ones that are marked as kept.");
             case WRONG_ISSUER ->
                 new Explanation(
                         "The gateway enforces the tokens of another issuer",

@@ -11,9 +11,9 @@ import org.agrona.UnsafeApi;
  * <pre>
  *    0               8               16                                24              32
  *   +---------------+---------------+-------------+-------------+-----+---------------+
- *   |   clientId    |     seal      | incarnation | name offset | len |   refusals    |   one slot per handle
+ *   |   clientId    |     seal      | incarnation |m|name offset| len |   refusals    |   one slot per handle
  *   +---------------+---------------+-------------+-------------+-----+---------------+
- *                                       16 bits       40 bits    8 bits
+ *                                       16 bits    1  39 bits    8 bits                   m: marked since the last deletion
  *   +----------------+---------+-------+----------------------+
  *   | name of 0      | of 1    | (gap) | of 3 ...             |   names; a removed one leaves a gap until compaction
  *   +----------------+---------+-------+----------------------+
@@ -31,7 +31,8 @@ final class FenceArena {
     private static final int NAME_LENGTH_MASK = (1 << NAME_LENGTH_BITS) - 1;
     private static final int INCARNATION_SHIFT = 48;
     private static final int INCARNATION_MAX = (1 << Long.SIZE - INCARNATION_SHIFT) - 1;
-    private static final long NAME_MASK = (1L << INCARNATION_SHIFT) - 1;
+    private static final long MARK_BIT = 1L << INCARNATION_SHIFT - 1;
+    private static final long NAME_MASK = MARK_BIT - 1;
 
     /** Compaction sorts handles by offset, with both packed into one long. */
     private static final int HANDLE_BITS = 30;
@@ -79,20 +80,29 @@ final class FenceArena {
         for (int i = 0; i < length; i++) {
             UnsafeApi.putByte(address + i, buffer.getByte(offset + i));
         }
-        putName(handle, incarnation(handle), namesEnd, length);
+        putName(handle, namesEnd, length);
         namesEnd += length;
         nameBytes += length;
     }
 
-    /** Removes the handle's name, if it has one, and starts its next incarnation. */
+    /** Removes the handle's name and mark, if it has them, and starts its next incarnation. */
     void vacate(final int handle) {
         nameBytes -= nameLength(nameReference(handle));
-        putName(handle, incarnation(handle) % INCARNATION_MAX + 1, 0, 0);
+        final long incarnation = incarnation(handle) % INCARNATION_MAX + 1;
+        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, incarnation << INCARNATION_SHIFT);
         refusals(handle, 0);
     }
 
     void markReused(final int handle) {
         UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameReference(handle) | 1L << INCARNATION_SHIFT);
+    }
+
+    boolean isMarked(final int handle) {
+        return (nameReference(handle) & MARK_BIT) != 0;
+    }
+
+    void isMarked(final int handle, final boolean isMarked) {
+        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameReference(handle) & ~MARK_BIT | (isMarked ? MARK_BIT : 0));
     }
 
     boolean isNamed(final int handle) {
@@ -115,14 +125,14 @@ final class FenceArena {
             final long reference = nameReference(handle);
             final int length = nameLength(reference);
             UnsafeApi.copyMemory(nameAddress(reference), namesAddress + namesEnd, length);
-            putName(handle, incarnation(handle), namesEnd, length);
+            putName(handle, namesEnd, length);
             namesEnd += length;
         }
     }
 
-    private void putName(final int handle, final long incarnation, final long offset, final int length) {
+    private void putName(final int handle, final long offset, final int length) {
         UnsafeApi.putLong(
-                slot(handle) + NAME_OFFSET, incarnation << INCARNATION_SHIFT | offset << NAME_LENGTH_BITS | length);
+                slot(handle) + NAME_OFFSET, nameReference(handle) & ~NAME_MASK | offset << NAME_LENGTH_BITS | length);
     }
 
     boolean nameEquals(final int handle, final DirectBuffer buffer, final int offset, final int length) {

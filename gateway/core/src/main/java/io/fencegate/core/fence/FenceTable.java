@@ -68,7 +68,8 @@ public interface FenceTable extends AutoCloseable {
     }
 
     /**
-     * Removes a fence, and makes its handle vacant.
+     * Removes a fence, and makes its handle vacant. One that {@linkplain #isMarkedEmpty is marked} should not be chosen,
+     * but is removed too, because a leader of an earlier release may have chosen it.
      *
      * @throws IllegalStateException if the resource {@linkplain #hasRecord has a record}, or the handle is vacant
      */
@@ -88,6 +89,17 @@ public interface FenceTable extends AutoCloseable {
 
     /** Returns whether a read would find a record: false if nothing was written, or the last write was a deletion. */
     boolean hasRecord(int handle);
+
+    /** Notes a trim, which marks the resource as kept. By default a table has no marks. */
+    default void mark(final int handle) {}
+
+    /**
+     * Returns whether a resource has no record, and was {@linkplain #mark marked} since its last deletion. Reclaiming it
+     * would leave its future records to retention.
+     */
+    default boolean isMarkedEmpty(final int handle) {
+        return false;
+    }
 
     /** {@return whether names fill so much of their space that new ones would often have to compact it} */
     boolean isShortOfNameSpace();

@@ -238,6 +238,17 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     @Override
+    public void mark(final int handle) {
+        checkHandle(handle);
+        arena.isMarked(handle, true);
+    }
+
+    @Override
+    public boolean isMarkedEmpty(final int handle) {
+        return !hasRecord(handle) && arena.isMarked(handle);
+    }
+
+    @Override
     public boolean isShortOfNameSpace() {
         return arena.isShortOfSpace();
     }
@@ -364,6 +375,7 @@ public final class OffHeapFenceTable implements FenceTable {
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, PayloadCrc.fold(runningCrc, payloadCrc));
         if (record.isDeletion()) {
             assignOffsets(handle, 0, 0);
+            arena.isMarked(handle, false);
         }
     }
 

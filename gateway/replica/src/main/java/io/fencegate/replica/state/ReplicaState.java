@@ -198,7 +198,11 @@ public final class ReplicaState {
                 assignOffsets(record);
                 journal.append(record);
             }
-            case REQUEST_REFUSED, RESOURCE_REOPENED, RESOURCE_TRIMMED -> journal.append(record);
+            case RESOURCE_TRIMMED -> {
+                fences.mark(record.handle());
+                journal.append(record);
+            }
+            case REQUEST_REFUSED, RESOURCE_REOPENED -> journal.append(record);
             default -> throw new IllegalStateException("the log holds an unexpected record: kind=" + record.kind());
         }
     }

@@ -5,8 +5,8 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.storage.session.Sessions;
 
 /**
- * Chooses the fences that make room in a full table. A fence is idle if it has no record and no session uses or pins
- * it. The lowest tokens go first, so that grants which are yet to be opened stay above
+ * Chooses the fences that make room in a full table. A fence is idle if it has no record and no mark, and no session
+ * uses or pins it. The lowest tokens go first, so that grants which are yet to be opened stay above
  * {@link FenceTable#reclaimedToken()} for as long as possible.
  *
  * <p>One pass over the table finds a sixteenth of it. If a pass finds all idle fences, closes add to them, and the next
@@ -99,6 +99,7 @@ final class Reclaimer {
 
     private boolean isIdle(final int handle) {
         return !fences.hasRecord(handle)
+                && !fences.isMarkedEmpty(handle)
                 && !fences.isVacant(handle)
                 && !sessions.isEstablished(fences.user(handle))
                 && !sessions.isPinned(fences.token(handle));

@@ -5,7 +5,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.Session;
 
-/** Decides and journals trims, which change nothing in the fence table. Event loop only; does not allocate. */
+/** Decides and journals trims. Event loop only; does not allocate. */
 final class TrimFlow {
     private final FenceTable fences;
     private final Recorder recorder;
@@ -26,6 +26,7 @@ final class TrimFlow {
         final long offsetNext = reportsOffset ? fences.offsetNext(trim.handle()) : 0;
         if (verdict == Verdict.ACCEPTED) {
             final long position = recorder.appendTrimmed(trim.handle(), trim.token(), trim.offsetBefore());
+            fences.mark(trim.handle());
             response.trimmed(verdict, trim.correlationId(), offsetNext, position);
         } else {
             response.trimmed(verdict, trim.correlationId(), offsetNext, 0);

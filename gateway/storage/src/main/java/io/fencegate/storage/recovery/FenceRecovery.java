@@ -61,6 +61,9 @@ public final class FenceRecovery implements RecoveryHandler {
                     + resource.handle() + " restored=" + handle);
         }
         fences.assignOffsets(handle, resource.offsetTrimmed(), resource.offsetNext());
+        if (resource.isMarkedEmpty()) {
+            fences.mark(handle);
+        }
         if (resource.reclaimedToken() > 0) {
             fences.restoreReclaimed(handle, resource.reclaimedToken());
         }

@@ -23,7 +23,7 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources, boolean i
             Offsets offsets) {}
 
     /** What a checkpoint holds of a resource as a log. */
-    record Offsets(long trimmed, long next, long incarnation, boolean isKept) {}
+    record Offsets(long trimmed, long next, long incarnation, int kept) {}
 
     static DiskCheckpoint of(final Checkpoint checkpoint, final FenceLedger ledger) {
         final List<Resource> resources = new ArrayList<>();
@@ -43,7 +43,7 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources, boolean i
                         state.lastLocator()
                     },
                     new int[] {state.lastPayloadCrc(), state.runningCrc()},
-                    new Offsets(state.offsetTrimmed(), state.offsetNext(), state.incarnation(), state.isKept())));
+                    new Offsets(state.offsetTrimmed(), state.offsetNext(), state.incarnation(), state.kept())));
         }
         return new DiskCheckpoint(checkpoint, resources, ledger.isNumbered());
     }
@@ -59,6 +59,7 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources, boolean i
                 .reclaimed(fence[3], resource.isReclaimJournaled)
                 .last(last[0], last[1], resource.crcs[0], resource.crcs[1])
                 .lastRecord(last[2], last[3], last[4])
-                .offsets(offsets.trimmed, offsets.next, offsets.incarnation, offsets.isKept);
+                .offsets(offsets.trimmed, offsets.next, offsets.incarnation, false)
+                .kept(offsets.kept);
     }
 }

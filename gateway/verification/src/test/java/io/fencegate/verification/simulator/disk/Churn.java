@@ -2,12 +2,16 @@ package io.fencegate.verification.simulator.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.flow.TrimRequest;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.storage.session.Outlet;
@@ -28,8 +32,8 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One simulation run in which many names pass through a tiny fence table. Sessions open, write, delete, read and close at
- * random, with new and with old grants, while the gateway is killed at any step and loses power.
+ * One simulation run in which many names pass through a tiny fence table. Sessions open, write, mark, delete, read and
+ * close at random, with new and with old grants, while the gateway is killed at any step and loses power.
  */
 final class Churn {
     private static final int STEPS = 600;
@@ -42,6 +46,8 @@ final class Churn {
     private final Map<String, Long> tokensTold = new HashMap<>();
     private final Set<List<Long>> acknowledged = new HashSet<>();
     private final Set<String> surelyPresent = new HashSet<>();
+    private final Set<String> surelyMarked = new HashSet<>();
+    private final Set<String> possiblyMarked = new HashSet<>();
     private final Map<String, Integer> deletionsSent = new HashMap<>();
     private final Map<Session, Client> clients = new HashMap<>();
     private final List<Session> sessions = new ArrayList<>();
@@ -75,6 +81,7 @@ final class Churn {
         for (int step = 0; step < STEPS; step++) {
             try {
                 act();
+                checkMarks();
             } catch (final ProcessDiedException died) {
                 restart();
             }
@@ -111,9 +118,12 @@ final class Churn {
     private void losePower() {
         if (chance.once(70)) {
             disk.losePower(chance);
+            // A deletion may be lost.
+            possiblyMarked.addAll(deletionsSent.keySet());
             if (!isSynced) {
                 acknowledged.clear();
                 surelyPresent.clear();
+                surelyMarked.clear();
             }
         }
     }
@@ -148,6 +158,8 @@ final class Churn {
             connect();
         } else if (action < 66) {
             gateway.journal.checkpoint(chance.between(gateway.journal.syncedPosition(), gateway.journal.position()));
+        } else if (action < 69 && !writers.isEmpty()) {
+            mark(session, chance.pick(writers));
         } else if (action < 80) {
             gateway.journal.synced(gateway.journal.fenceOffset(), chance.between(0, 1) * gateway.journal.position());
         } else {
@@ -178,9 +190,11 @@ final class Churn {
     private void write(final Session session, final Writer writer, final boolean isDeletion) {
         if (isDeletion) {
             surelyPresent.remove(writer.ticket().name());
+            surelyMarked.remove(writer.ticket().name());
             deletionsSent.merge(writer.ticket().name(), 1, Integer::sum);
         }
         expect(session, writer.ticket(), isDeletion);
+        final long position = gateway.journal.position();
         gateway.rules
                 .requests()
                 .onWrite(
@@ -192,6 +206,41 @@ final class Churn {
                                         ++writer.sequence()[0],
                                         isDeletion ? PayloadCrc.DELETION : 0)
                                 .payload(new UnsafeBuffer(new byte[0]), 0, 0));
+        if (isDeletion && lastPosition(writer.handle()) > position) {
+            possiblyMarked.remove(writer.ticket().name());
+        }
+    }
+
+    private void mark(final Session session, final Writer writer) {
+        possiblyMarked.add(writer.ticket().name());
+        expect(session, writer.ticket(), false);
+        gateway.rules
+                .requests()
+                .onTrim(
+                        session,
+                        new TrimRequest()
+                                .set(0, writer.handle(), writer.ticket().token(), writer.sequence()[0], 0));
+    }
+
+    /** A marked name stays in the table, and a deletion frees it. */
+    private void checkMarks() {
+        for (final String name : surelyMarked) {
+            assertNotEquals(FenceTable.NO_HANDLE, find(name), () -> "a marked name was reclaimed: " + name);
+        }
+        for (final String name : deletionsSent.keySet()) {
+            final boolean isHeld = find(name) != FenceTable.NO_HANDLE && gateway.fences.isMarkedEmpty(find(name));
+            assertFalse(isHeld && !possiblyMarked.contains(name), () -> "a deleted name is still marked: " + name);
+        }
+    }
+
+    private long lastPosition(final int handle) {
+        final RecordRef last = new RecordRef();
+        gateway.fences.lastRecord(handle, last);
+        return last.position();
+    }
+
+    private int find(final String name) {
+        return gateway.fences.find(request(new Ticket(name, 1)));
     }
 
     private void expect(final Session session, final Ticket ticket, final boolean isDeletion) {
@@ -225,6 +274,10 @@ final class Churn {
         }
         if (answer.verdict() == Verdict.OPENED) {
             clients.get(session).writers().add(new Writer(ticket, answer.handle(), new long[] {answer.sequenceLast()}));
+        } else if (answer.kind() == AnswerKind.TRIMMED) {
+            if (answer.verdict() == Verdict.ACCEPTED && isUndeleted) {
+                surelyMarked.add(ticket.name());
+            }
         } else if (answer.verdict() == Verdict.ACCEPTED) {
             assertTrue(acknowledged.add(List.of(ticket.token(), answer.sequence())), () -> "S4: " + request);
             if (!request.isDeletion() && isUndeleted) {

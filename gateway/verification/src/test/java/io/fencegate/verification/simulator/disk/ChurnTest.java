@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Reclaiming and deleting keep S3, S4 and S5 through kills and power losses, and leave a journal that passes an audit. */
+/** Reclaiming and deleting keep S3, S4, S5 and marks through kills and power losses, and leave an intact journal. */
 class ChurnTest {
     private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 500;
 
@@ -31,6 +31,7 @@ class ChurnTest {
                 "OPEN_REFUSED TABLE_FULL",
                 "WRITE_ACCEPTED ACCEPTED",
                 "WRITE_REFUSED UNKNOWN_RESOURCE",
+                "TRIMMED ACCEPTED",
                 "LAST_RECORD FOUND",
                 "REQUEST_REFUSED NO_RECORD")) {
             assertTrue(seen.getOrDefault(event, 0) > SEEDS / 20, () -> "too rare: " + event + " in " + seen);
