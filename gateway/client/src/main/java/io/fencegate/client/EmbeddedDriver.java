@@ -8,6 +8,7 @@ import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.client.link.ClientNameResolver;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.link.Libraries;
 import io.fencegate.codecs.net.HostAddresses;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.IOException;
@@ -54,6 +55,7 @@ public final class EmbeddedDriver {
      */
     public static MediaDriver launchOn(final ThreadFactory threads) {
         JvmFlags.check();
+        Libraries.checkDriver();
         final Path parent =
                 Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
         ClientDriverDirectories.reclaim(parent);
@@ -79,6 +81,7 @@ public final class EmbeddedDriver {
      */
     public static MediaDriver launch(final MediaDriver.Context context) {
         JvmFlags.check();
+        Libraries.checkDriver();
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
         if (context.receiveChannelEndpointSupplier() == null
                 && System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {

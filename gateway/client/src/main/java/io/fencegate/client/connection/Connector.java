@@ -1,18 +1,21 @@
 package io.fencegate.client.connection;
 
 import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.StorageSpaceException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.connection.engine.ClientSource;
+import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.link.Libraries;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import java.io.IOException;
@@ -47,10 +50,16 @@ final class Connector implements ClientSource {
     private String probedDirectory;
     private long checkedNs = System.nanoTime();
     private boolean isReset;
-    private volatile boolean hasDriverDied;
+    private volatile Throwable driverError;
     private volatile String gateway;
 
     Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
+        if (needsSequencer) {
+            Libraries.checkClusterClient();
+        }
+        if (!url.isLocal() && url.aeronDirectory().isEmpty()) {
+            Libraries.checkDriver();
+        }
         this.needsSequencer = needsSequencer;
         this.url = url;
         this.timeoutNs = timeout.toNanos();
@@ -169,14 +178,17 @@ final class Connector implements ClientSource {
 
     @Override
     public boolean hasFailed() {
-        return hasDriverDied;
+        if (driverError instanceof LinkageError permanent && !Heap.isExhaustion(permanent)) {
+            throw permanent;
+        }
+        return driverError != null;
     }
 
     @Override
     public void reset() {
         CloseHelper.quietClose(driver);
         driver = null;
-        hasDriverDied = false;
+        driverError = null;
         isReset = true;
     }
 
@@ -248,14 +260,37 @@ final class Connector implements ClientSource {
 
     private String embeddedDriver() {
         if (driver == null) {
-            driver = EmbeddedDriver.launchOn(this::newDriverThread);
+            try {
+                driver = EmbeddedDriver.launchOn(this::newDriverThread);
+            } catch (final Exception failure) {
+                if (!mayPass(failure)) {
+                    throw failure;
+                }
+                throw new NotReachableException(
+                        "Cannot start the embedded media driver: unreachable=mediaDriver cause=\"" + failure
+                                + "\". Check the space and the permissions of /dev/shm, or of -Daeron.dir.",
+                        failure);
+            }
         }
         return driver.aeronDirectoryName();
     }
 
+    /** Space, permissions and file descriptors may come back. Aeron's settings are fixed for the life of the JVM. */
+    private static boolean mayPass(final Throwable failure) {
+        return failure instanceof IOException
+                || failure instanceof StorageSpaceException
+                || failure instanceof IllegalArgumentException && isDirectoryFailure(failure.getMessage())
+                || failure.getCause() != null && mayPass(failure.getCause());
+    }
+
+    /** Agrona gives this failure no type of its own. */
+    private static boolean isDirectoryFailure(final String message) {
+        return message != null && message.startsWith("could not create");
+    }
+
     private Thread newDriverThread(final Runnable runner) {
         final Thread thread = new Thread(runner);
-        thread.setUncaughtExceptionHandler((dead, error) -> hasDriverDied = true);
+        thread.setUncaughtExceptionHandler((dead, error) -> driverError = error);
         return thread;
     }
 

@@ -39,6 +39,9 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private volatile Throwable lastError;
     private volatile boolean hasConductorDied;
 
+    /** Thrown on the client's thread, because every new conductor would fail in the same way. */
+    private volatile LinkageError linkageError;
+
     /**
      * Creates a link that connects at first use.
      *
@@ -97,6 +100,9 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
 
     /** An error, such as a full heap, ends the conductor's thread, which may then fail to close the client. */
     private boolean isLost() {
+        if (linkageError != null) {
+            throw linkageError;
+        }
         return aeron.isClosed() || hasConductorDied || isReplaced();
     }
 
@@ -105,11 +111,18 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         // A connection reconnects on whichever thread polls it.
         created.setDaemon(created.isDaemon() || isOwnerDaemon);
         created.setUncaughtExceptionHandler((dead, error) -> {
-            lastError = error;
+            onConductorError(error);
             hasConductorDied = true;
         });
         hasConductorDied = false;
         return created;
+    }
+
+    private void onConductorError(final Throwable error) {
+        lastError = error;
+        if (error instanceof LinkageError permanent && !(error.getCause() instanceof OutOfMemoryError)) {
+            linkageError = permanent;
+        }
     }
 
     private boolean isProbeDue() {
@@ -154,7 +167,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
                     .driverTimeoutMs(driverTimeoutMs)
                     .threadFactory(this::newConductor)
                     .clientName("fencegate-client")
-                    .errorHandler(error -> lastError = error));
+                    .errorHandler(this::onConductorError));
             driver = found;
         } catch (final AeronException | IllegalStateException ex) {
             lastError = ex;

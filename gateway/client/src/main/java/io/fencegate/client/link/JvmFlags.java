@@ -6,8 +6,9 @@ import org.agrona.BitUtil;
 public final class JvmFlags {
     private JvmFlags() {}
 
-    /** Throws an {@link IllegalStateException} that names the flag if it is missing. */
+    /** Throws an {@link IllegalStateException} that names the flag if it is missing, or an unusable Agrona. */
     public static void check() {
+        Libraries.checkAgrona();
         final Module agrona = BitUtil.class.getModule();
         if (!Object.class.getModule().isExported("jdk.internal.misc", agrona)) {
             throw new IllegalStateException("Fencegate needs the JVM flag --add-opens=java.base/jdk.internal.misc="

@@ -3,6 +3,7 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.link.Libraries;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.writer.WindowPool;
 import java.time.Duration;
@@ -26,7 +27,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * background thread runs the duty cycle; blocking writers also run it when it is late, so they cannot starve renewals.
  *
  * <p>An {@link OutOfMemoryError} under the mutex may leave the client half updated. The loop then discards the client,
- * which loses the held locks, and connects a new one.
+ * which loses the held locks, and connects a new one. A {@link LinkageError} on any thread, or an unexpected exception
+ * on the loop's, would only recur. It closes the connection, and every call then names it.
  */
 public final class ClientLoop {
     public static final String CLOSED = "the connection was closed";
@@ -116,6 +118,14 @@ public final class ClientLoop {
         return locked(() -> isReconnecting || !source.hasSequencer() ? source.connectFailure() : client.loginRefusal());
     }
 
+    /** Returns what has closed the connection, or else {@link #connectFailure()}. Null after a plain close. */
+    public RuntimeException failure() {
+        if (isClosed) {
+            return failure == null ? null : closedException();
+        }
+        return connectFailure();
+    }
+
     public ClientLog log() {
         return log;
     }
@@ -142,7 +152,21 @@ public final class ClientLoop {
     }
 
     IllegalStateException closedException() {
-        return new IllegalStateException("The Fencegate connection is closed.", failure);
+        return failure == null
+                ? new IllegalStateException("The Fencegate connection is closed.")
+                : new IllegalStateException(
+                        "The Fencegate connection is closed, because it cannot work. " + describe(failure), failure);
+    }
+
+    private static String describe(final Throwable cause) {
+        return cause instanceof LinkageError ? Libraries.explain(cause).getMessage() : "The cause is " + cause;
+    }
+
+    private void fail(final Throwable cause) {
+        if (failure == null) {
+            failure = cause;
+        }
+        isClosed = true;
     }
 
     boolean hasGateway() {
@@ -262,6 +286,10 @@ public final class ClientLoop {
     private Error noteError(final Error error) {
         if (Heap.isExhaustion(error)) {
             isDamaged = true;
+        } else if (error instanceof LinkageError && Thread.currentThread() != thread) {
+            fail(error);
+            wake();
+            throw closedException();
         }
         return error;
     }
@@ -311,19 +339,21 @@ public final class ClientLoop {
             }
         } catch (final Throwable unconnected) {
             CloseHelper.quietClose(source);
-            started.completeExceptionally(unconnected);
+            started.completeExceptionally(
+                    unconnected instanceof LinkageError ? Libraries.explain(unconnected) : unconnected);
             return;
         }
         try {
             while (!isClosed) {
                 serve();
             }
-            drain();
+            if (failure == null) {
+                drain();
+            }
         } catch (final Throwable unexpected) {
-            failure = unexpected;
-            isClosed = true;
-            Callbacks.report("The Fencegate connection failed and is closed", unexpected);
+            fail(unexpected);
         } finally {
+            Callbacks.runGuarded(this::reportFailure);
             stop();
         }
         while (callbacks.supervise()) {
@@ -470,6 +500,14 @@ public final class ClientLoop {
 
     private int sum(final ToIntFunction<Task> count) {
         return locked(() -> tasks.stream().mapToInt(count).sum());
+    }
+
+    /** Holders and leaders learn the cause with their loss, and do not take it for a plain close. */
+    private void reportFailure() {
+        if (failure != null) {
+            Callbacks.report(closedException().getMessage(), failure);
+            update(() -> tasks.forEach(task -> task.onClientGone("the connection failed with " + failure)));
+        }
     }
 
     private void stop() {

@@ -19,7 +19,7 @@ public interface ClientSource extends AutoCloseable {
     /** Returns a client with the same clientId if the servers have moved or after {@link #reset()}, or else null. */
     FencegateClient reconnectIfMoved();
 
-    /** Whether a thread of the source's own media driver has died. */
+    /** Whether a thread of the source's own media driver has died. It throws the error if a new driver would too. */
     boolean hasFailed();
 
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
