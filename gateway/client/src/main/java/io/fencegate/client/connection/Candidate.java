@@ -55,6 +55,16 @@ public final class Candidate implements AutoCloseable {
         Participants.stop(List.of(participant));
     }
 
+    /**
+     * Leaves the election without waiting. The lease is kept and renewed until the callbacks return.
+     *
+     * @return a future that completes after the last callback and the release; a callback must not wait for it
+     */
+    public CompletableFuture<Void> closeAsync() {
+        stop();
+        return participant.stopped().copy();
+    }
+
     void start() {
         participants.add(participant);
         participant.thread().setDaemon(false);
@@ -150,7 +160,11 @@ public final class Candidate implements AutoCloseable {
             }
             // Includes holds that the callbacks left open: the next round needs a new token.
             while (lock.holdCount() > 0) {
-                lock.unlock();
+                try {
+                    lock.unlock();
+                } catch (final RuntimeException unseen) {
+                    Callbacks.report("A write of the leader of " + lock.name() + " has failed", unseen);
+                }
             }
         }
 

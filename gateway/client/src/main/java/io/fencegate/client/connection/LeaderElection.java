@@ -43,6 +43,7 @@ public final class LeaderElection {
      * @throws InterruptedException if something else interrupts this thread
      * @throws io.fencegate.client.error.LockLostException if leadership was lost before the job ended, or the job
      *     threw the {@link InterruptedException} that closing the connection caused
+     * @throws io.fencegate.client.error.FencegateException if a write has failed and the job has not seen that
      */
     public <E extends Exception> void runAsLeader(final LeaderJob<E> job) throws E, InterruptedException {
         Objects.requireNonNull(job, "job");
