@@ -69,7 +69,8 @@ public final class PolledLog implements AutoCloseable {
 
     /**
      * Appends records as one atomic batch, and applies them once they are acknowledged. Any failure of the write, other
-     * than a refusal as too large or for a full disk, makes this a standby again.
+     * than a refusal as too large or for a full disk, makes this a standby again. A full disk also trims the records
+     * before the newest snapshot.
      *
      * @param records 1 to 1,000 records of at most 1 MiB in total
      * @return the offset of the first one
@@ -80,12 +81,24 @@ public final class PolledLog implements AutoCloseable {
     }
 
     /**
-     * Streams the state to the gateway, and then trims the records that it covers. It fails as {@link #append} does.
+     * Streams the state to the gateway, and then trims the records before the previous snapshot, so the first one trims
+     * nothing. If the last append was refused for a full disk, it trims as {@link #snapshotAndTrim()} does. It fails as
+     * {@link #append} does. If there is no record since the last snapshot, it stores nothing.
      *
-     * @return the snapshot's offset, which is now the resource's first
+     * @return the newest snapshot's offset; 0 if the resource has no record
      */
     public long snapshot() {
         return replica.snapshot(writer);
+    }
+
+    /**
+     * Takes a {@link #snapshot()}, and trims all records before it. That ends the followers that have not read them
+     * yet, and leaves no history to replace a faulty snapshot.
+     *
+     * @return the snapshot's offset, which is now the resource's first
+     */
+    public long snapshotAndTrim() {
+        return replica.snapshotAndTrim(writer);
     }
 
     /** {@return whether this log has taken over, and has not become a standby since} */

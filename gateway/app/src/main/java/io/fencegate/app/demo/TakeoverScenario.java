@@ -43,7 +43,7 @@ final class TakeoverScenario {
         append(clientA, "alice=100");
         append(clientA, "alice=-30 bob=30");
         final LineMessage snapshot = clientA.call(LineMessage.of("snapshot"), "accepted");
-        report.step("client A", "stores a snapshot, and trims the records before offset " + snapshot.text("offset"));
+        report.step("client A", "stores a snapshot at offset " + snapshot.text("offset"));
         final LineMessage lastOfA = append(clientA, "bob=-5 carol=5");
         final LineMessage standbyB = awaitStandby(clientB, lastOfA);
 

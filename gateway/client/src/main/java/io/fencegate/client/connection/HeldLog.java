@@ -37,7 +37,7 @@ public final class HeldLog implements AutoCloseable {
      * @return the offset of the first one
      * @throws LockLostException if the lock is lost; nothing was written
      * @throws io.fencegate.client.error.RefusedException if the batch is too large or the disk is full; nothing was
-     *     written, and the tenure goes on
+     *     written, and the tenure goes on. A full disk also trims the records before the newest snapshot.
      * @throws io.fencegate.client.error.NotReachableException on a timeout; the outcome may be unknown
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
      * @throws io.fencegate.client.error.StateFailedException if the records were written, and the state has thrown
@@ -68,14 +68,27 @@ public final class HeldLog implements AutoCloseable {
     }
 
     /**
-     * Streams the state to the gateway, and then trims the records that it covers. Appends and queries wait meanwhile.
-     * It throws what {@link #append(List)} throws. If the state's {@code save} throws, so does this; nothing is trimmed,
-     * and the tenure goes on. In a resource without records it does nothing.
+     * Streams the state to the gateway, and then trims the records before the previous snapshot, so the first one trims
+     * nothing. If the last append was refused for a full disk, it trims as {@link #snapshotAndTrim()} does. Appends and
+     * queries wait meanwhile.
      *
-     * @return the snapshot's offset, which is now the resource's first
+     * <p>It throws what {@link #append(List)} throws. If the state's {@code save} throws, so does this; nothing is trimmed,
+     * and the tenure goes on. If there is no record since the last snapshot, it stores nothing.
+     *
+     * @return the newest snapshot's offset; 0 if the resource has no record
      */
     public long snapshot() {
         return whileHeld(() -> replica.snapshot(writer));
+    }
+
+    /**
+     * Takes a {@link #snapshot()}, and trims all records before it. That ends the followers that have not read them
+     * yet, and leaves no history to replace a faulty snapshot.
+     *
+     * @return the snapshot's offset, which is now the resource's first
+     */
+    public long snapshotAndTrim() {
+        return whileHeld(() -> replica.snapshotAndTrim(writer));
     }
 
     private long whileHeld(final Supplier<Long> write) {

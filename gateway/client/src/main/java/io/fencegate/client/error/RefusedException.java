@@ -45,6 +45,26 @@ public class RefusedException extends FencegateException {
         this.token = token;
     }
 
+    /**
+     * Creates the refusal of a snapshot for lack of space, for which taking a snapshot is no remedy.
+     *
+     * @param refused the refusal of one of its chunks, or of its trim
+     * @return the exception
+     */
+    public static RefusedException ofSnapshotOnFullDisk(final RefusedException refused) {
+        final RefusedException result = new RefusedException(
+                new Explanation(
+                        "The snapshot does not fit in the gateway's disk reserve",
+                        "Add disk space, lower journal.free.floor, or free space by a snapshot, trim or deletion of"
+                                + " another resource."),
+                refused.verdict,
+                refused.resource,
+                refused.token,
+                "");
+        result.addSuppressed(refused);
+        return result;
+    }
+
     /** {@return the reason for the refusal} */
     public Verdict verdict() {
         return verdict;

@@ -40,12 +40,28 @@ public final class LogReplica {
     /** A call gives up after starting this many loads, because a holder may take snapshots faster than they load. */
     static final int LOADS_MAX = 8;
 
+    /** As the limit of a trim: everything before the new snapshot. */
+    private static final long ALL = Long.MAX_VALUE;
+
     private final String resource;
     private final LogState state;
     private final LogSource source;
+    private final SnapshotTracker snapshots = new SnapshotTracker();
 
     /** Has a negative offset while the state is incomplete, so that a snapshot must replace it. */
     private LogPosition position = LogPosition.at(0);
+
+    /** The newest complete snapshot before the position, which is where the next one trims. */
+    private long snapshotNewest = SnapshotTracker.NONE;
+
+    /** The offset after that snapshot. */
+    private long snapshotEnd;
+
+    /** The highest offset before which this tenure has trimmed. */
+    private long offsetTrimmed;
+
+    /** Whether the gateway has refused a write for lack of space, and has accepted no append since. */
+    private boolean isDiskShort;
 
     private RecordFeed following;
     private LogWriter writer;
@@ -145,11 +161,20 @@ public final class LogReplica {
         while (records.next()) {
             if (records.has(RecordQueue.LOAD)) {
                 records = load(records, feed);
-            } else if (!records.has(RecordFlags.CHUNK)) {
+            } else if (records.has(RecordFlags.CHUNK)) {
+                onSnapshot(snapshots.onRecord(records), records.offset() + 1);
+            } else {
                 apply(LogRecords.copyOf(records, 0));
             }
         }
         position = records.positionAfter();
+    }
+
+    private void onSnapshot(final long offset, final long end) {
+        if (offset != SnapshotTracker.NONE) {
+            snapshotNewest = offset;
+            snapshotEnd = end;
+        }
     }
 
     private void apply(final LogRecord record) {
@@ -169,9 +194,10 @@ public final class LogReplica {
         position = new LogPosition(FetchModes.OFFSET_FIRST, known.incarnation(), 0, 0, known.gateway());
         RecordQueue records = first;
         SnapshotInput input;
+        long offset;
         do {
             countLoad();
-            final long offset = records.offset();
+            offset = records.offset();
             input = new SnapshotInput(records, () -> take(feed));
             isInState = true;
             try {
@@ -186,6 +212,7 @@ public final class LogReplica {
             records = input.finish();
         } while (input.isBroken());
         isOutpaced = false;
+        onSnapshot(offset, records.offset() + 1);
         return records;
     }
 
@@ -217,6 +244,8 @@ public final class LogReplica {
         checkUsable();
         stopFollowing();
         writer = next;
+        offsetTrimmed = 0;
+        isDiskShort = false;
         boolean hasTakenOver = false;
         try {
             // The mark comes first, so that retention cannot remove what the catch-up has read.
@@ -231,7 +260,7 @@ public final class LogReplica {
                     tail.lastPosition(),
                     tail.gateway());
             if (offsetFirst > 0 && !isRecoverable()) {
-                snapshot(next);
+                store(next, true, ALL);
             }
             hasTakenOver = true;
         } finally {
@@ -281,12 +310,11 @@ public final class LogReplica {
         try {
             last = holder.append(offset, payloads);
         } catch (final RuntimeException | Error thrown) {
-            if (!isHarmless(thrown)) {
-                stepDown(holder);
-            }
+            recoverFrom(thrown, holder, false);
             throwIfUnanswered(thrown);
             throw thrown;
         }
+        isDiskShort = false;
         final int count = payloads.size();
         // A resource's incarnation is the position of its first record.
         final long incarnation = offset == 0 ? Math.max(0, last.position() - count + 1) : position.incarnation();
@@ -329,23 +357,40 @@ public final class LogReplica {
         return new LogPosition(last.offset() + 1, incarnation, last.generation(), last.position(), position.gateway());
     }
 
-    /** Stores the state, and trims the records before it. Returns the resource's new first offset. */
+    /**
+     * Stores the state, and returns the snapshot's offset. It trims before the previous snapshot, which leaves readers
+     * a margin, or before the new one if the disk is short.
+     */
     public long snapshot(final LogWriter holder) {
+        final boolean isDue = hasRecordsToSave();
+        return store(holder, isDue, isDiskShort ? ALL : isDue ? snapshotNewest : 0);
+    }
+
+    /** Stores the state, trims the records before it, and returns the resource's new first offset. */
+    public long snapshotAndTrim(final LogWriter holder) {
+        return store(holder, hasRecordsToSave(), ALL);
+    }
+
+    /** An empty resource has none. Repeated snapshots of one state would only push the history out. */
+    private boolean hasRecordsToSave() {
+        return position.offset() != snapshotEnd;
+    }
+
+    /** Stores the state if that is due, and trims before the newest snapshot, or before a lower limit. */
+    private long store(final LogWriter holder, final boolean isDue, final long trimLimit) {
         checkHeld(holder);
-        final long offset = position.offset();
-        if (offset == 0) {
-            // The state is the empty one, and no reader loads a snapshot there.
-            return 0;
-        }
         final Throwable unsaved;
         try {
-            unsaved = writeChunks(holder);
+            unsaved = isDue ? writeChunks(holder) : null;
             if (unsaved == null) {
-                holder.trim(offset);
+                trim(holder, Math.min(snapshotNewest, trimLimit));
             }
         } catch (final RuntimeException | Error thrown) {
-            recoverFrom(thrown, holder);
+            recoverFrom(thrown, holder, true);
             throwIfUnanswered(thrown);
+            if (thrown instanceof RefusedException refused && refused.verdict() == Verdict.STORAGE_FULL) {
+                throw RefusedException.ofSnapshotOnFullDisk(refused);
+            }
             throw thrown;
         }
         if (unsaved instanceof IOException io) {
@@ -353,12 +398,20 @@ public final class LogReplica {
         } else if (unsaved != null) {
             LangUtil.rethrowUnchecked(unsaved);
         }
-        return offset;
+        return snapshotNewest;
+    }
+
+    private void trim(final LogWriter holder, final long before) {
+        if (before > offsetTrimmed) {
+            holder.trim(before);
+            offsetTrimmed = before;
+        }
     }
 
     /** Returns what the state has thrown, or null if the snapshot is complete. */
     private Throwable writeChunks(final LogWriter holder) {
-        final SnapshotOutput output = new SnapshotOutput(holder, position.offset());
+        final long offset = position.offset();
+        final SnapshotOutput output = new SnapshotOutput(holder, offset);
         Throwable unsaved = null;
         isInState = true;
         try {
@@ -372,15 +425,23 @@ public final class LogReplica {
         if (last != null) {
             position = after(last, position.incarnation());
         }
+        if (unsaved == null) {
+            onSnapshot(offset, position.offset());
+        }
         return unsaved;
     }
 
     /** After a refusal the tenure goes on, once the position has passed the chunks that were accepted. */
-    private void recoverFrom(final Throwable thrown, final LogWriter holder) {
+    private void recoverFrom(final Throwable thrown, final LogWriter holder, final boolean hasChunks) {
         boolean isRecovered = false;
         try {
             if (isHarmless(thrown)) {
-                catchUp();
+                if (hasChunks) {
+                    catchUp();
+                }
+                if (((RefusedException) thrown).verdict() == Verdict.STORAGE_FULL) {
+                    freeSpace(holder);
+                }
                 isRecovered = true;
             }
         } catch (final RuntimeException another) {
@@ -390,6 +451,18 @@ public final class LogReplica {
         } finally {
             if (!isRecovered) {
                 stepDown(holder);
+            }
+        }
+    }
+
+    /** Gives up the margin before the newest snapshot. That may be a predecessor's, or one taken on the full disk. */
+    private void freeSpace(final LogWriter holder) {
+        isDiskShort = true;
+        try {
+            trim(holder, snapshotNewest);
+        } catch (final RefusedException refused) {
+            if (!isHarmless(refused)) {
+                throw refused;
             }
         }
     }

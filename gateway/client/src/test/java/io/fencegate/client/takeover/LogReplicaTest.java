@@ -76,15 +76,83 @@ class LogReplicaTest {
     }
 
     @Test
+    void aSnapshotTrimsAtThePreviousCompleteOne() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a");
+        final long first = holder.replica.snapshot(writer);
+        assertEquals(0, resource.offsetFirst);
+
+        holder.append(writer, "b");
+        writer.chunksLeft = 1;
+        writer.refusal = Verdict.TOO_LARGE;
+        assertThrows(RefusedException.class, () -> holder.replica.snapshot(writer));
+        writer.chunksLeft = Integer.MAX_VALUE;
+        final long second = holder.replica.snapshot(writer);
+        assertEquals(first, resource.offsetFirst);
+
+        final int size = resource.records.size();
+        assertEquals(second, holder.replica.snapshot(writer));
+        assertEquals(first, resource.offsetFirst);
+        assertEquals(second, holder.replica.snapshotAndTrim(writer));
+        assertEquals(second, resource.offsetFirst);
+        assertEquals(size, resource.records.size(), "the same state is not stored twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void historyStaysBoundedIfEveryTenureTakesOneSnapshot(final boolean isNewProcess) {
+        resource.countMax = 1;
+        long previous = 0;
+        for (int tenure = 0; tenure < 5; tenure++) {
+            final Node node = isNewProcess ? new Node() : tenure % 2 == 0 ? holder : standby;
+            final Writer writer = node.takeOver();
+            node.append(writer, "a");
+            final long offset = node.replica.snapshot(writer);
+            assertEquals(previous, resource.offsetFirst);
+            previous = offset;
+            node.replica.stepDown(writer);
+        }
+    }
+
+    @Test
+    void aFullDiskTrimsAtTheNewestSnapshotUntilAnAppendIsAccepted() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a");
+        final long first = holder.replica.snapshot(writer);
+        holder.append(writer, "b");
+        writer.isFull = true;
+        assertThrows(RefusedException.class, () -> holder.append(writer, "refused"));
+        assertEquals(first, resource.offsetFirst);
+        final long second = holder.replica.snapshot(writer);
+        assertEquals(second, resource.offsetFirst);
+
+        writer.isFull = false;
+        holder.append(writer, "b");
+        holder.replica.snapshot(writer);
+        assertEquals(second, resource.offsetFirst);
+    }
+
+    @Test
+    void aLeaderThatTookOverOnAFullDiskFreesIt() {
+        holder.append(holder.takeOver(), "a");
+        final Writer writer = standby.takeOver();
+        writer.isFull = true;
+        final long offset = standby.replica.snapshot(writer);
+        assertThrows(RefusedException.class, () -> standby.append(writer, "refused"));
+        assertEquals(offset, resource.offsetFirst);
+        assertTrue(standby.replica.isHeldBy(writer));
+    }
+
+    @Test
     void aLoadThatATrimOvertakesStartsAgain() {
         final Writer writer = holder.takeOver();
         holder.append(writer, "a", "b", "c");
-        holder.replica.snapshot(writer);
+        holder.replica.snapshotAndTrim(writer);
         resource.countMax = 1;
         standby.onApply = entry -> {
             standby.onApply = next -> {};
             holder.append(writer, "d");
-            holder.replica.snapshot(writer);
+            holder.replica.snapshotAndTrim(writer);
         };
         standby.replica.catchUp();
         assertEquals(List.of("a", "b", "c", "d"), standby.entries);
@@ -97,13 +165,13 @@ class LogReplicaTest {
     void aStandbyThatSnapshotsOutpaceSaysSoAndCanStillTakeOver(final boolean isLoadComplete) {
         final Writer writer = holder.takeOver();
         holder.append(writer, "a", "b", "c");
-        final long first = holder.replica.snapshot(writer);
+        final long first = holder.replica.snapshotAndTrim(writer);
         resource.countMax = isLoadComplete ? resource.records.size() - (int) first : 1;
         holder.append(writer, "d");
         standby.onApply = entry -> {
             assertTrue(resource.records.size() < 1000, "the call never ends");
             if (entry.equals("a")) {
-                final long offset = holder.replica.snapshot(writer);
+                final long offset = holder.replica.snapshotAndTrim(writer);
                 resource.countMax = isLoadComplete ? resource.records.size() - (int) offset : 1;
                 holder.append(writer, "d");
             }
@@ -144,7 +212,7 @@ class LogReplicaTest {
     void aLoadThatAnOutageInterruptsLeavesNoReadableState() {
         final Writer writer = holder.takeOver();
         holder.append(writer, "a", "b", "c");
-        holder.replica.snapshot(writer);
+        holder.replica.snapshotAndTrim(writer);
         resource.countMax = 1;
         standby.onApply = entry -> isGatewayDown = true;
         assertThrows(NotReachableException.class, standby.replica::catchUp);
@@ -340,6 +408,8 @@ class LogReplicaTest {
         private final Written lastAtOpen = resource.records.isEmpty() ? new Written(-1, 0, 0) : lastChunk();
         private RuntimeException afterAppend;
         private int chunksLeft = Integer.MAX_VALUE;
+        private Verdict refusal = Verdict.STORAGE_FULL;
+        private boolean isFull;
 
         @Override
         public long token() {
@@ -357,6 +427,9 @@ class LogReplicaTest {
 
         @Override
         public Written append(final long offset, final List<byte[]> payloads) {
+            if (isFull) {
+                throw new RefusedException(Verdict.STORAGE_FULL, "r", 1, "");
+            }
             assertEquals(resource.records.size(), offset);
             resource.append(0, payloads);
             if (afterAppend != null) {
@@ -378,7 +451,7 @@ class LogReplicaTest {
         @Override
         public void writeChunk(final Batch chunk) {
             if (chunksLeft-- <= 0) {
-                throw new RefusedException(Verdict.STORAGE_FULL, "r", 1, "");
+                throw new RefusedException(refusal, "r", 1, "");
             }
             assertEquals(resource.records.size(), chunk.offsetExpected());
             final byte[] payload = new byte[chunk.length()];

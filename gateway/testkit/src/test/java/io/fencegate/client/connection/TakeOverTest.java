@@ -158,7 +158,7 @@ class TakeOverTest {
                 held.append("x".repeat(30_000));
             }
             first.padding = 3_000_000;
-            held.snapshot();
+            held.snapshotAndTrim();
             held.append("z");
         }
         mayApply.release(1_000);

@@ -46,6 +46,7 @@ final class LedgerHolder implements LogState {
     private final Random random;
     private PolledLog log;
     private long digest;
+    private long snapshotPrevious;
     private int tenures;
 
     LedgerHolder(final String actor, final RecordedClient client, final LogWorkload workload, final Random random) {
@@ -100,9 +101,17 @@ final class LedgerHolder implements LogState {
             client.poll(PACE_MS);
         }
         if (tenures % 8 == 1) {
-            workload.ledgerTrims().onAcknowledged(lock.token(), log.snapshot());
-            workload.coverage().add(Case.SNAPSHOT);
+            snapshot(lock.token());
         }
+    }
+
+    /** An ordinary snapshot trims at least as far as this holder's previous one. */
+    private void snapshot(final long token) {
+        final boolean trimsAll = tenures % 16 == 1;
+        final long offset = trimsAll ? log.snapshotAndTrim() : log.snapshot();
+        workload.ledgerTrims().onAcknowledged(token, trimsAll ? offset : snapshotPrevious);
+        snapshotPrevious = offset;
+        workload.coverage().add(Case.SNAPSHOT);
     }
 
     private void append(final Replies.Lock lock, final List<byte[]> batch) {
