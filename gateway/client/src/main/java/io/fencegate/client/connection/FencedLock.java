@@ -120,11 +120,14 @@ public final class FencedLock implements Lock {
     /**
      * Gives up one hold, as {@link HeldLock#close()} does.
      *
+     * @throws io.fencegate.client.error.FencegateException after the last hold is released, if a write has failed
+     *     unseen
      * @throws IllegalMonitorStateException if this thread has not acquired the lock
      */
     @Override
     public void unlock() {
-        tenure().release();
+        final Tenure tenure = tenure();
+        tenure.close(tenure.latestHold());
     }
 
     /**

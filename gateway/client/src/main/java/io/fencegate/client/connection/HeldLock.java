@@ -114,8 +114,10 @@ public final class HeldLock implements AutoCloseable {
      * @throws io.fencegate.client.error.RefusedException if the record is too large or the disk is full; nothing was
      *     written
      * @throws io.fencegate.client.error.WriteUnansweredException on a timeout; the write is retried while the lock is
-     *     held, so do not repeat it
+     *     held, so do not repeat it. {@link #flush()} waits for its outcome.
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
+     * @throws IllegalStateException if an earlier write was refused after its call had ended; nothing is written until
+     *     {@link #flush()} is called
      */
     public Receipt write(final byte[] payload) {
         return writes().write(payload);
@@ -199,7 +201,8 @@ public final class HeldLock implements AutoCloseable {
 
     /**
      * Appends a record without waiting for the response. Records are appended in call order. The call blocks while 256
-     * writes or 128 KiB are unacknowledged. If it throws, nothing was written.
+     * writes or 128 KiB are unacknowledged. If it throws, nothing was written. If the application does not take a
+     * failure from the future, {@link #close()} throws it.
      *
      * @param payload the record, which is copied
      * @return a future that always completes, as {@link #write} would return or throw; cancelling it does not cancel
@@ -247,8 +250,11 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Waits for earlier asynchronous writes and throws their first failure. After the gateway has refused one, further
-     * writes are rejected until this is called, so that no gap goes unnoticed.
+     * Waits for earlier writes that were asynchronous or have timed out, and throws their first failure. After the
+     * gateway has refused one, further writes are rejected until this is called, so that no gap goes unnoticed.
+     *
+     * @throws io.fencegate.client.error.WriteUnansweredException if an asynchronous write has timed out since the last
+     *     flush, or a timed-out write still gets no response
      */
     public void flush() {
         writes().flush();
@@ -271,10 +277,25 @@ public final class HeldLock implements AutoCloseable {
     /**
      * Gives up this hold. The last hold waits for pending writes and releases the lease; if the sequencer does not
      * respond in time, the release continues in the background. So does a release before the end of a minimum hold time.
-     * It does not throw, and a second call does nothing.
+     * A second call does nothing.
+     *
+     * <p>After the release, the last hold throws the failure of a write that the application has not seen: neither from
+     * an earlier call, nor from the write's future or a stage that depends on it. A handler such as {@code
+     * whenComplete} sees a failure; a {@code thenAccept} does not.
+     *
+     * @throws io.fencegate.client.error.FencegateException what {@link #write} would have thrown for that write
      */
     @Override
     public void close() {
+        final Object pinned = pin.getAndSet(null);
+        if (pinned != null) {
+            tenure.close(hold);
+            Reference.reachabilityFence(pinned);
+        }
+    }
+
+    /** Like {@link #close()}, but throws no write's failure. For a caller that finds out by reading what was stored. */
+    void release() {
         final Object pinned = pin.getAndSet(null);
         if (pinned != null) {
             tenure.release(hold);

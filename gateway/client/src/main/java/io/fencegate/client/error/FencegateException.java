@@ -12,6 +12,8 @@ public abstract class FencegateException extends RuntimeException {
     /** The values in the message. */
     private final String details;
 
+    private transient int timesDescribed;
+
     FencegateException(final String message, final Throwable cause) {
         super(NameText.printable(message), cause);
         this.details = getMessage();
@@ -29,5 +31,21 @@ public abstract class FencegateException extends RuntimeException {
      */
     public String details() {
         return details;
+    }
+
+    /**
+     * For the library's own use: the JDK describes an exception when it passes it from one future to another.
+     *
+     * @return how often {@link #toString()} was called
+     * @hidden
+     */
+    public final synchronized int timesDescribed() {
+        return timesDescribed;
+    }
+
+    @Override
+    public synchronized String toString() {
+        timesDescribed++;
+        return super.toString();
     }
 }

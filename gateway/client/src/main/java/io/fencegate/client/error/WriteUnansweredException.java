@@ -5,8 +5,9 @@ import io.fencegate.core.grant.Token;
 /**
  * Thrown when a write was sent but got no response in time, so it may have been accepted.
  *
- * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code read} waits
- * for the outcome. With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last
+ * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code flush} and {@code read} wait
+ * for the outcome. If the gateway then refuses it, the next write, {@code flush} or {@code close} throws.
+ * With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last
  * sequence is at least {@link #sequence()}, and otherwise never will be. A log ends its tenure; after the next
  * take-over, its state reflects the write if it was accepted.
  */
@@ -145,6 +146,18 @@ public final class WriteUnansweredException extends NotReachableException {
         return new WriteUnansweredException(
                 "The tenure has ended. Take the log over again, and repeat the call only if the state then lacks"
                         + " its effect.",
+                unanswered);
+    }
+
+    /**
+     * Gives the timeout of a write the advice that fits once its lock is released or lost.
+     *
+     * @param unanswered the exception of the lock
+     * @return an exception with the same details and cause
+     */
+    public static WriteUnansweredException ofEndedLock(final WriteUnansweredException unanswered) {
+        return new WriteUnansweredException(
+                "It is no longer retried. Acquire the lock again, and read the resource before you repeat it.",
                 unanswered);
     }
 

@@ -4,7 +4,6 @@ import io.fencegate.client.Receipt;
 import io.fencegate.client.Receipts;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
-import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.WriterErrors;
@@ -28,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -35,7 +35,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The writes of one tenure. It adds futures and timeouts to a {@link WriterSession}, whose window is the only queue.
  * Public methods are thread-safe; the others need the loop's mutex.
  *
- * <p>A write that times out stays in the window and is still retried, so later writes never overtake it.
+ * <p>A write that times out stays in the window and is still retried, so later writes never overtake it. If it is
+ * then refused, the tenure's {@link WriteFailures} stop them.
  */
 public final class LockWriter implements Polled {
     static final int WRITES_MAX = 256;
@@ -62,10 +63,12 @@ public final class LockWriter implements Polled {
     private AtomicInteger uncompleted;
 
     private volatile CompletableFuture<?> lastFuture;
-    private FencegateException unreported;
 
     /** How many of the window's oldest writes have been reported as timed out. */
     private int timedOut;
+
+    /** How many of those are trims. */
+    private int trimsTimedOut;
 
     private long polledNs;
     private int offersSincePoll;
@@ -73,7 +76,6 @@ public final class LockWriter implements Polled {
     /** Whether the last offer met back pressure. */
     private boolean mustPoll;
 
-    private boolean hasGap;
     private boolean isStopReported;
 
     /** A write's result, attached to its entry in the window. Only library code waits on it. */
@@ -81,14 +83,14 @@ public final class LockWriter implements Polled {
         private final Function<Receipt, T> result;
 
         /** The application's future, or null for a blocking write. */
-        private final CompletableFuture<T> future;
+        private final WriteFuture<T> future;
 
         /** A {@link Request}; or a payload, until it is copied; or null for a deletion. */
         private Object content;
 
         private long offeredNs;
 
-        Write(final Object content, final Function<Receipt, T> result, final CompletableFuture<T> future) {
+        Write(final Object content, final Function<Receipt, T> result, final WriteFuture<T> future) {
             this.content = content;
             this.result = result;
             this.future = future;
@@ -151,7 +153,7 @@ public final class LockWriter implements Polled {
     }
 
     private <T> CompletableFuture<T> start(final Object content, final Function<Receipt, T> result) {
-        final Write<T> write = offer(new Write<>(content, result, new CompletableFuture<>()));
+        final Write<T> write = offer(new Write<>(content, result, new WriteFuture<>()));
         loop.idle().onWrite(write.offeredNs);
         return write.future;
     }
@@ -202,19 +204,38 @@ public final class LockWriter implements Polled {
         return null;
     }
 
-    /** Waits for earlier writes, and throws the first asynchronous failure since the last flush. */
+    /** Waits for earlier writes, and throws the first failure since the last flush that no blocking write has thrown. */
     public void flush() {
         awaitPending();
-        loop.update(this::throwUnreported);
+        final long startNs = System.nanoTime();
+        while (!loop.locked(() -> tryFlush(startNs))) {
+            pause(startNs);
+        }
     }
 
-    private void throwUnreported() {
-        final FencegateException failure = unreported;
-        unreported = null;
-        hasGap = false;
-        if (failure != null) {
-            throw failure;
+    /** Returns false while a timed-out write may still get its outcome. A log does not wait for that: it steps down. */
+    private boolean tryFlush(final long startNs) {
+        throwUnflushed();
+        if (timedOut == 0 || isChunk(session.window().request())) {
+            return true;
         }
+        if (!isClosed() && System.nanoTime() - startNs <= loop.timeoutNs()) {
+            return false;
+        }
+        final FencegateException timeout = unanswered(0);
+        throw isClosed() && timeout instanceof WriteUnansweredException write
+                ? WriteUnansweredException.ofEndedLock(write)
+                : timeout;
+    }
+
+    private void throwUnflushed() {
+        if (tenure.hasFailures()) {
+            tenure.failures().flush();
+        }
+    }
+
+    private static boolean isChunk(final Object content) {
+        return content instanceof Batch batch && batch.flags() != RecordFlags.NONE;
     }
 
     /** Waits until the gateway has responded to earlier writes, including those that timed out. */
@@ -243,6 +264,18 @@ public final class LockWriter implements Polled {
         }
     }
 
+    /** Whether a pending write could fail without the application seeing that. */
+    boolean hasUnhandled() {
+        for (int i = timedOut; i < session.window().size(); i++) {
+            if (session.window().attachment(i) instanceof Write<?> write
+                    && write.future != null
+                    && !write.future.isHandled()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private <T> Write<T> offer(final Write<T> write) {
         if (loop.locked(this, write, LockWriter::tryOffer)) {
             return write;
@@ -267,14 +300,15 @@ public final class LockWriter implements Polled {
         }
         mustPoll = true;
         tenure.checkHeld();
-        if (write.content instanceof Batch batch && batch.flags() != RecordFlags.NONE) {
-            throwUnreported();
+        if (tenure.hasFailures()) {
+            if (isChunk(write.content)) {
+                throwUnflushed();
+            }
+            tenure.failures().checkNoGap(resource());
         }
-        if (hasGap) {
-            throw new IllegalStateException(
-                    "An earlier asynchronous write to " + resource()
-                            + " was refused. Call flush() before writing again.",
-                    unreported);
+        // A refused trim takes no write along, so one that was queued after it would overtake it.
+        if (trimsTimedOut > 0) {
+            return false;
         }
         if (write.future != null && uncompleted().get() >= UNCOMPLETED_MAX) {
             return false;
@@ -430,11 +464,11 @@ public final class LockWriter implements Polled {
         final WriteWindow window = session.window();
         while (window.hasAnswer()) {
             if (timedOut > 0) {
-                timedOut--;
+                reportLate(window);
             } else if (window.outcome() == WriteOutcome.ACCEPTED) {
-                complete(oldestPending(), Receipts.ofOldest(window), null);
+                succeed(oldestPending(), Receipts.ofOldest(window));
             } else {
-                complete(oldestPending(), null, failureOfOldest(window));
+                fail(oldestPending(), this::failureOfOldest);
             }
             // Last, so that a full heap cannot leave a caller without a result.
             window.remove();
@@ -446,9 +480,22 @@ public final class LockWriter implements Polled {
         }
     }
 
-    private FencegateException failureOfOldest(final WriteWindow window) {
+    /** Records the outcome of a write whose call or future has already reported a timeout. */
+    private void reportLate(final WriteWindow window) {
+        final WriteFuture<?> future = window.attachment(0) instanceof Write<?> write ? write.future : null;
+        switch (window.outcome()) {
+            case ACCEPTED -> tenure.failures().onSettledLate(future, null);
+            case REFUSED -> tenure.failures().onSettledLate(future, failureOfOldest());
+            default -> tenure.failures().onInDoubtLate(failureOfOldest());
+        }
+        trimsTimedOut -= window.attachment(0) instanceof Write<?> write && write.content instanceof Trim ? 1 : 0;
+        timedOut--;
+    }
+
+    private FencegateException failureOfOldest() {
+        final WriteWindow window = session.window();
         if (window.outcome() == WriteOutcome.TIMED_OUT) {
-            return unansweredOldest();
+            return unanswered(0);
         }
         if (window.outcome() == WriteOutcome.REFUSED) {
             return session.life().stopReason() == null
@@ -462,48 +509,61 @@ public final class LockWriter implements Polled {
         final Write<?> write = oldestPending();
         // A full heap may have kept an offer from attaching its result. That caller got the error instead.
         if (write != null) {
-            final FencegateException failure = unansweredOldest();
             if (timedOut == 0) {
                 // Without the advice, which depends on whether the lock belongs to a log.
-                final String warning = "A write under a lock has timed out: " + failure.details();
+                final String warning =
+                        "A write under a lock has timed out: " + unanswered(0).details();
                 loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, warning);
             }
-            complete(write, null, failure);
+            fail(write, () -> unanswered(timedOut));
+            trimsTimedOut += write.content instanceof Trim ? 1 : 0;
         }
         timedOut++;
         loop.callbacks().completions().start();
     }
 
-    private FencegateException unansweredOldest() {
-        final Write<?> write = oldestPending();
-        if (write.content instanceof Trim trim) {
+    /** Returns the timeout of an entry of the window, whose oldest has the index 0. */
+    private FencegateException unanswered(final int index) {
+        final Object content = session.window().attachment(index) instanceof Write<?> write ? write.content : null;
+        if (content instanceof Trim trim) {
             return WriterErrors.unansweredTrim(session.grant(), trim, gateway);
         }
-        final long last = session.window().sequence(timedOut);
-        final long first = last - (write.content instanceof Batch batch ? batch.count() - 1 : 0);
+        final long last = session.window().sequence(index);
+        final long first = last - (content instanceof Batch batch ? batch.count() - 1 : 0);
         return WriteUnansweredException.ofHeldLock(resource(), token(), first, last, loop.noLeaderReport());
     }
 
-    private <T> void complete(final Write<T> write, final Receipt receipt, final FencegateException failure) {
-        final T result = failure == null ? write.result.apply(receipt) : null;
-        write.content = null;
-        if (write.future != null) {
-            unreported = unreported == null ? failure : unreported;
-            hasGap |= failure instanceof RefusedException;
+    private <T> void succeed(final Write<T> write, final Receipt receipt) {
+        final T result = write.result.apply(receipt);
+        final WriteFuture<T> future = write.future;
+        if (future != null) {
             loop.callbacks().completions().add(() -> {
                 uncompleted.decrementAndGet();
-                settle(write.future, result, failure);
+                future.succeed(result);
             });
         }
-        loop.observers().onWrite(resource(), failure == null, write.offeredNs);
-        settle(write, result, failure);
+        loop.observers().onWrite(resource(), true, write.offeredNs);
+        write.complete(result);
     }
 
-    private static <T> void settle(final CompletableFuture<T> future, final T result, final Throwable failure) {
-        if (failure == null) {
-            future.complete(result);
+    private void fail(final Write<?> write, final Supplier<FencegateException> newFailure) {
+        final FencegateException failure = newFailure.get();
+        final WriteFuture<?> future = write.future;
+        if (future != null) {
+            tenure.failures().onFailed(future, write.offeredNs, failure, newFailure);
+            loop.callbacks().completions().add(() -> {
+                uncompleted.decrementAndGet();
+                future.fail(failure);
+            });
+        } else if (failure instanceof LockLostException) {
+            tenure.onLossThrown();
+        }
+        loop.observers().onWrite(resource(), false, write.offeredNs);
+        // A wait for this result would describe the exception, which counts as the application seeing it.
+        if (future == null) {
+            write.completeExceptionally(failure);
         } else {
-            future.completeExceptionally(failure);
+            write.complete(null);
         }
     }
 

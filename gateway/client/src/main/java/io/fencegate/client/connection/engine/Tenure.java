@@ -28,6 +28,9 @@ public abstract class Tenure {
     private Grant grant;
     private volatile LockWriter writes;
 
+    /** Null until the first. They outlast the writer, because the holder may unlock long after a loss. */
+    private volatile WriteFailures failures;
+
     // Each is null until it gets its first listener.
     private Queue<Consumer<? super LockLostException>> lossListeners;
     private Queue<Runnable> endListeners;
@@ -126,6 +129,7 @@ public abstract class Tenure {
         loop.checkGateway();
         final LockWriter current = writes;
         if (current == null) {
+            loop.update(this::onLossThrown);
             throw lostException();
         }
         return current;
@@ -166,6 +170,7 @@ public abstract class Tenure {
     public void checkNotLost() {
         final LockLostException loss = loss();
         if (loss != null) {
+            loop.update(this::onLossThrown);
             throw loss;
         }
     }
@@ -207,6 +212,56 @@ public abstract class Tenure {
                 lossListeners = with(lossListeners, listener);
             }
         });
+    }
+
+    /** Gives up a hold as {@link #release} does. The last one then throws a write's failure that is still unseen. */
+    public void close(final Holds.Hold hold) {
+        release(hold);
+        if (holds.count() == 0) {
+            throwUnseenFailure();
+        }
+    }
+
+    private void throwUnseenFailure() {
+        final LockWriter current = writes;
+        if (lossReason != null && current != null && loop.locked(current, LockWriter::hasUnhandled)) {
+            current.awaitPending();
+        }
+        final FencegateException failure = hasFailures() ? loop.locked(failures, WriteFailures::takeUnseen) : null;
+        if (failure != null) {
+            failure.fillInStackTrace();
+            throw failure;
+        }
+    }
+
+    boolean hasFailures() {
+        return failures != null;
+    }
+
+    WriteFailures failures() {
+        if (failures == null) {
+            failures = new WriteFailures();
+        }
+        return failures;
+    }
+
+    void onLossThrown() {
+        if (hasFailures()) {
+            failures.onLossThrown();
+        }
+    }
+
+    /** The holder of a lost lock may never unlock it, so that no call could throw the failure. */
+    private void warnOfUnseenFailure() {
+        final FencegateException failure = lossReason != null && hasFailures() ? failures.unseen() : null;
+        if (failure != null) {
+            loop.log()
+                    .post(
+                            System.Logger.Level.WARNING,
+                            ClientLog.Topic.GIVE_UP,
+                            "A write under a lost lock has failed, and nothing has handled that yet: "
+                                    + failure.getMessage());
+        }
     }
 
     /** Gives up the latest hold. */
@@ -406,6 +461,7 @@ public abstract class Tenure {
             stopRenewing();
             if (writes != null) {
                 writes.close();
+                warnOfUnseenFailure();
             }
             isDisposed = true;
         }
