@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  *
  * <p>Thread-safe. Between the threads of one connection, an unlock happens-before the next lock.
  */
-public final class FencedLock implements Lock {
+public class FencedLock implements Lock {
     private final LockTable locks;
     private final Queries queries;
     private final String name;
@@ -39,6 +39,11 @@ public final class FencedLock implements Lock {
 
     FencedLock(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
         this(locks, queries, new LockRequest(name, ttl, true));
+    }
+
+    /** For {@link LockAdapter}, the only subclass. */
+    FencedLock(final FencedLock lock) {
+        this(lock.locks, lock.queries, lock.request);
     }
 
     private FencedLock(final LockTable locks, final Queries queries, final LockRequest request) {

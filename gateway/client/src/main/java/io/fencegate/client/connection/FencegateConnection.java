@@ -93,7 +93,7 @@ public final class FencegateConnection implements AutoCloseable {
      *
      * @param url the connection string
      * @return the connection
-     * @throws IllegalStateException if a required JVM flag is missing
+     * @throws IllegalStateException if a required JVM flag is missing, or Agrona or Aeron is incompatible
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
      * @throws io.fencegate.client.error.LoginRefusedException if the login is refused
      */
@@ -121,7 +121,7 @@ public final class FencegateConnection implements AutoCloseable {
      *
      * @param url the connection string
      * @return the connection
-     * @throws IllegalStateException if a required JVM flag is missing
+     * @throws IllegalStateException if a required JVM flag is missing, or Agrona or Aeron is incompatible
      * @throws IllegalArgumentException if the credentials file cannot be read
      * @throws io.fencegate.client.error.NotReachableException if the connection string names no sequencer
      */
@@ -325,6 +325,17 @@ public final class FencegateConnection implements AutoCloseable {
             return ConnectionState.CLOSED;
         }
         return reachability.isInOutage() ? ConnectionState.DISCONNECTED : ConnectionState.CONNECTED;
+    }
+
+    /**
+     * Returns why the connection does not work, if that is more than a silent server or a call to {@link #close()}. While
+     * it is {@link ConnectionState#DISCONNECTED}, the cause may pass, as a name that does not resolve or a refused login
+     * may. Once it is {@link ConnectionState#CLOSED}, the cause is permanent, and every call throws it.
+     *
+     * @return the cause, or empty
+     */
+    public Optional<RuntimeException> failure() {
+        return Optional.ofNullable(loop.failure());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.error.WaitTimedOutException;
@@ -50,6 +51,10 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     private Grant granted;
     private FencedException fenced;
+
+    /** Only the first shows a loss: a repeated release may find the lease gone because an earlier one took effect. */
+    private FencegateException firstReleaseFailure;
+
     private long resumeNs;
     private long minimumEndNs;
     private boolean hasMinimum;
@@ -317,8 +322,18 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         return Step.RELEASING;
     }
 
+    @Override
+    public LockLostException lossAfterRelease() {
+        final FencegateException refusal = loop.locked(() -> firstReleaseFailure);
+        final LockLostException loss = loss();
+        return loss == null && refusal instanceof LeaseLostException
+                ? new LockLostException(slot.name(), grant().token(), "its lease expired or was revoked", refusal)
+                : loss;
+    }
+
     private Step onReleaseEnded(final long nowNs) {
         final FencegateException failure = failure();
+        firstReleaseFailure = firstReleaseFailure == null ? failure : firstReleaseFailure;
         if (failure == null || failure instanceof LeaseLostException) {
             return Step.FINISH;
         }

@@ -180,6 +180,11 @@ public abstract class Tenure {
         return loop.locked(() -> isHeld() || lossReason == null ? null : lostException());
     }
 
+    /** Like {@link #loss()}, but includes a loss that only the release has shown. */
+    public LockLostException lossAfterRelease() {
+        return loss();
+    }
+
     public boolean isLostByClose() {
         return loop.locked(() -> ClientLoop.CLOSED.equals(lossReason));
     }
