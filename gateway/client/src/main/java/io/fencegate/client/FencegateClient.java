@@ -4,6 +4,8 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.fetch.PendingList;
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.fetch.ReturnedOffsets;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.AccessCalls;
 import io.fencegate.client.lease.Healer;
@@ -24,6 +26,7 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.replay.RecordReplay;
@@ -68,6 +71,7 @@ import org.agrona.concurrent.Agent;
  * {@link #poll()} regularly to renew leases and keep sessions alive. Blocking calls also poll, and so call listeners.
  */
 public final class FencegateClient implements AutoCloseable {
+    private final ReturnedOffsets returnedOffsets = new ReturnedOffsets();
     private final ClientThread thread = new ClientThread();
     private final ClientConfig config;
     private final AeronLink link;
@@ -410,8 +414,21 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Starts to read a resource from an offset, up to the last record that is acknowledged now. The read is complete or
+     * Starts to read a resource from a bookmark, up to the last record that is acknowledged now. The read is complete or
      * fails, and is linearizable with writes. A resource without records is empty.
+     *
+     * @param resource the resource name
+     * @param from {@link Bookmark#START}, or a bookmark of this resource
+     * @return the reader, which the caller polls and closes
+     * @throws IllegalArgumentException if the name is invalid, or the bookmark is of another resource
+     */
+    public LogReader read(final String resource, final Bookmark from) {
+        return new LogReader(logCalls(), ReadStart.of(resource, from), false);
+    }
+
+    /**
+     * Starts to read a resource from an offset, as {@link #read(String, Bookmark)} does. An offset does not identify a
+     * history. Only one that this client has returned lately is checked like a bookmark.
      *
      * @param resource the resource name
      * @param offset of the first record, or {@link io.fencegate.client.log.Offsets#FIRST}
@@ -419,12 +436,24 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalArgumentException if the name or the offset is invalid
      */
     public LogReader read(final String resource, final long offset) {
-        return new LogReader(logCalls(), resource, offset, false);
+        return new LogReader(logCalls(), returnedOffsets.startAt(resource, offset), false);
     }
 
     /**
-     * Starts to follow a resource: to read it from an offset, and then each new record. All reads and follows share one
+     * Starts to follow a resource: to read it from a bookmark, and then each new record. All reads and follows share one
      * connection to each gateway.
+     *
+     * @param resource the resource name, which need not exist yet
+     * @param from {@link Bookmark#START}, or a bookmark of this resource
+     * @return the reader, which the caller polls and closes
+     * @throws IllegalArgumentException if the name is invalid, or the bookmark is of another resource
+     */
+    public LogReader follow(final String resource, final Bookmark from) {
+        return new LogReader(logCalls(), ReadStart.of(resource, from), true);
+    }
+
+    /**
+     * Starts to follow a resource from an offset, which is checked as by {@link #read(String, long)}.
      *
      * @param resource the resource name, which need not exist yet
      * @param offset of the first record, at most the next one; or one of the {@link io.fencegate.client.log.Offsets}
@@ -432,7 +461,7 @@ public final class FencegateClient implements AutoCloseable {
      * @throws IllegalArgumentException if the name or the offset is invalid
      */
     public LogReader follow(final String resource, final long offset) {
-        return new LogReader(logCalls(), resource, offset, true);
+        return new LogReader(logCalls(), returnedOffsets.startAt(resource, offset), true);
     }
 
     /**
@@ -470,6 +499,10 @@ public final class FencegateClient implements AutoCloseable {
      */
     public List<ResourceInfo> list(final String prefix, final String after, final int limit) {
         return logCalls().list(new PendingList(prefix, after, limit));
+    }
+
+    ReturnedOffsets returnedOffsets() {
+        return returnedOffsets;
     }
 
     private LogCalls logCalls() {

@@ -4,6 +4,7 @@ import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLink;
 import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.fetch.PendingList;
+import io.fencegate.client.fetch.ReturnedOffsets;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.log.ResourceInfo;
@@ -45,6 +46,10 @@ final class LogCalls {
 
     ClientThread thread() {
         return thread;
+    }
+
+    ReturnedOffsets returned() {
+        return client.returnedOffsets();
     }
 
     /** Starts a request, and returns its link. */

@@ -3,13 +3,14 @@ package io.fencegate.client;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLink;
-import io.fencegate.client.fetch.StartOffsets;
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.RecordQueue;
 import java.util.function.Consumer;
 
 /**
- * Reads or follows a resource by offset. It delivers each record once and in order, and an atomic batch only when all of
+ * Reads or follows a resource from a bookmark or an offset. It delivers each record once and in order, and an atomic batch only when all of
  * it has arrived. It resumes after a restart or a leader change of the gateway. Snapshots are skipped.
  *
  * <p>Not thread-safe: use it on its client's thread. A handler must not call client methods that block or poll. Its
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class LogReader implements AutoCloseable {
     private final LogCalls calls;
-    private final long start;
+    private final ReadStart start;
     private final boolean isFollowing;
     private CursorRequest request;
     private FetchLink link;
@@ -25,16 +26,16 @@ public final class LogReader implements AutoCloseable {
     private boolean isPolled;
     private boolean isClosed;
 
-    LogReader(final LogCalls calls, final String resource, final long start, final boolean isFollowing) {
+    LogReader(final LogCalls calls, final ReadStart start, final boolean isFollowing) {
         this.calls = calls;
         this.start = start;
         this.isFollowing = isFollowing;
-        open(resource, FetchCursor.Snapshots.SKIP);
+        open(FetchCursor.Snapshots.SKIP);
     }
 
-    private void open(final String resource, final FetchCursor.Snapshots snapshots) {
-        request = new CursorRequest(resource, StartOffsets.positionOf(start), isFollowing, snapshots);
-        view = new RecordView(request.cursor().records());
+    private void open(final FetchCursor.Snapshots snapshots) {
+        request = start.request(isFollowing, snapshots);
+        view = new RecordView(request.cursor().records(), start);
         link = calls.start(request);
     }
 
@@ -45,11 +46,26 @@ public final class LogReader implements AutoCloseable {
      * @throws IllegalStateException if it has been polled or closed
      */
     public LogReader includeSnapshots() {
+        return reopen(FetchCursor.Snapshots.DELIVER);
+    }
+
+    /**
+     * Delivers the chunks of snapshots too, as far as no trim has removed them. Unlike {@link #includeSnapshots()}, it
+     * does not fail if only chunks are missing.
+     *
+     * @return this reader
+     * @throws IllegalStateException if it has been polled or closed
+     */
+    public LogReader includeRemainingSnapshots() {
+        return reopen(FetchCursor.Snapshots.DELIVER_REMAINING);
+    }
+
+    private LogReader reopen(final FetchCursor.Snapshots snapshots) {
         if (isPolled || isClosed) {
             throw new IllegalStateException("Call includeSnapshots before the first poll.");
         }
         calls.stop(request);
-        open(request.resource(), FetchCursor.Snapshots.DELIVER);
+        open(snapshots);
         return this;
     }
 
@@ -62,10 +78,11 @@ public final class LogReader implements AutoCloseable {
      * @return the work count; 0 if idle
      * @throws io.fencegate.client.error.HistoryTrimmedException if the next record has been removed
      * @throws io.fencegate.client.error.HistoryChangedException if the resource was deleted, or has lost records that
-     *     were read
+     *     were read, also before the bookmark
      * @throws io.fencegate.client.error.OffsetMismatchException if the starting offset is above the next one
      * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason
-     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway's journal was replaced or restored
+     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway's journal is replaced or restored during
+     *     a read that began at a plain offset
      * @throws IllegalStateException if this reader or its client is closed
      */
     public int poll(final Consumer<? super RecordView> handler, final int limit) {
@@ -137,9 +154,29 @@ public final class LogReader implements AutoCloseable {
         return !isClosed && request.cursor().isVerified();
     }
 
-    /** {@return the offset from which to continue; the given constant until the gateway has resolved it} */
+    /**
+     * Returns the bookmark after the delivered records. Each call allocates.
+     *
+     * @return the bookmark from which to continue; the given start until the gateway has accepted it
+     */
+    public Bookmark bookmark() {
+        final FetchCursor cursor = request.cursor();
+        return start.bookmarkAt(cursor.isAccepted() ? cursor.markDelivered().toPosition() : start.position());
+    }
+
+    /**
+     * Returns the offset from which to continue. Only this client can check that a later read has the same history, so
+     * prefer {@link #bookmark()}.
+     *
+     * @return the offset; the given constant until the gateway has resolved it
+     */
     public long nextOffset() {
-        return StartOffsets.toApi(request.cursor().offsetToDeliver());
+        final FetchCursor cursor = request.cursor();
+        final long offset = cursor.offsetToDeliver();
+        if (cursor.isAccepted()) {
+            calls.returned().add(start.resource(), offset, cursor.markDelivered());
+        }
+        return ReadStart.toApi(offset);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.fencegate.client;
 
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.LogRecords;
@@ -11,9 +13,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RecordView {
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
     private final RecordQueue record;
+    private final ReadStart start;
 
-    RecordView(final RecordQueue record) {
+    RecordView(final RecordQueue record, final ReadStart start) {
         this.record = record;
+        this.start = start;
+    }
+
+    /** {@return the bookmark after this record, which stays valid} Each call allocates. */
+    public Bookmark bookmark() {
+        return start.bookmarkAt(record.positionAfter());
     }
 
     /** {@return the record's number in its resource, from 0} */

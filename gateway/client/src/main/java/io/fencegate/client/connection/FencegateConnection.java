@@ -9,7 +9,9 @@ import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Reachability;
 import io.fencegate.client.connection.engine.SharedReads;
 import io.fencegate.client.external.LockService;
+import io.fencegate.client.fetch.ReadStart;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -231,15 +234,38 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
-     * Streams a resource's records from an offset, up to the last one that was acknowledged before the call. The read
+     * Streams a resource's records from a bookmark, up to the last one that was acknowledged before the call. The read
      * is complete or throws. A resource without records is empty. Snapshots are skipped.
+     *
+     * @param name the resource name
+     * @param from {@link Bookmark#START}, or a bookmark of this resource
+     * @param handler receives each record and the bookmark after it, in order, on the calling thread; its exception ends
+     *     the read
+     * @return the bookmark from which to read or follow on
+     * @throws IllegalArgumentException if the bookmark is of another resource
+     * @throws io.fencegate.client.error.HistoryChangedException if the resource no longer has the history that leads to
+     *     the bookmark, or is deleted during the read
+     * @throws io.fencegate.client.error.HistoryTrimmedException if a requested record has been removed
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time, or the thread is
+     *     interrupted
+     */
+    public Bookmark read(
+            final String name, final Bookmark from, final BiConsumer<? super LogRecord, ? super Bookmark> handler) {
+        checkName(name);
+        return reads.read(ReadStart.of(name, from), Objects.requireNonNull(handler, "handler"));
+    }
+
+    /**
+     * Streams a resource's records from an offset, as {@link #read(String, Bookmark, BiConsumer)} does. An offset does not
+     * identify a history. Only one that this connection has returned lately is checked like a bookmark.
      *
      * @param name the resource name
      * @param offset of the first record, or {@link io.fencegate.client.log.Offsets#FIRST}
      * @param handler receives the records in order, on the calling thread; its exception ends the read
      * @return the resource's next offset, from which to read or follow on
      * @throws io.fencegate.client.error.HistoryTrimmedException if a requested record has been removed
-     * @throws io.fencegate.client.error.HistoryChangedException if the resource is deleted during the read
+     * @throws io.fencegate.client.error.HistoryChangedException if the resource is deleted during the read, or the offset
+     *     was returned for a history that the resource no longer has
      * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
      * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time, or the thread is
      *     interrupted
@@ -250,9 +276,27 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
-     * Follows a resource: delivers its records from an offset, and then each new one, without a gap or a repeat across
-     * restarts and leader changes. It returns once the gateway has accepted the offset, and until then throws what
-     * {@link #read(String, long, Consumer)} throws. Snapshots are skipped.
+     * Follows a resource: delivers its records from a bookmark, and then each new one, without a gap or a repeat across
+     * restarts, leader changes and restores. It returns once the gateway has accepted the bookmark, and until then throws
+     * what {@link #read(String, Bookmark, BiConsumer)} throws. Snapshots are skipped.
+     *
+     * @param name the resource name, which need not exist yet
+     * @param from {@link Bookmark#START}, or a bookmark of this resource
+     * @param handler receives one record at a time and the bookmark after it, on a background thread; it may block, and
+     *     its exception ends the follow
+     * @return the follower, which the caller closes
+     */
+    public Follower follow(
+            final String name, final Bookmark from, final BiConsumer<? super LogRecord, ? super Bookmark> handler) {
+        checkName(name);
+        Objects.requireNonNull(handler, "handler");
+        final ReadStart start = ReadStart.of(name, from);
+        return new Follower(reads, start, (record, after) -> handler.accept(record, start.bookmarkAt(after)));
+    }
+
+    /**
+     * Follows a resource from an offset, as {@link #follow(String, Bookmark, BiConsumer)} does. It checks the offset and
+     * throws as {@link #read(String, long, Consumer)} does. Any restore of the gateway ends it.
      *
      * @param name the resource name, which need not exist yet
      * @param offset of the first record, at most the next one; or one of the {@link io.fencegate.client.log.Offsets}
@@ -262,7 +306,8 @@ public final class FencegateConnection implements AutoCloseable {
      */
     public Follower follow(final String name, final long offset, final Consumer<? super LogRecord> handler) {
         checkName(name);
-        return new Follower(reads, name, offset, Objects.requireNonNull(handler, "handler"));
+        Objects.requireNonNull(handler, "handler");
+        return new Follower(reads, reads.returned().startAt(name, offset), (record, after) -> handler.accept(record));
     }
 
     /**
@@ -383,8 +428,9 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
-     * Returns how many records the slowest {@link Follower} has yet to handle. It is a lower bound: a follower learns of
-     * new records only when it fetches, and so not during an outage or while its buffer is full.
+     * Returns how many records the slowest {@link Follower} has yet to handle. A follower learns of new records only when
+     * it fetches, and so not during an outage or while its buffer is full. The chunks of a snapshot do not count once the
+     * follower has fetched the first of them.
      *
      * @return the number of records; 0 without followers
      */

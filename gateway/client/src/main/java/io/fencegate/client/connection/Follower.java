@@ -3,13 +3,16 @@ package io.fencegate.client.connection;
 import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.connection.engine.SharedFeed;
 import io.fencegate.client.connection.engine.SharedReads;
-import io.fencegate.client.fetch.CursorRequest;
-import io.fencegate.client.fetch.StartOffsets;
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.LogPosition;
+import io.fencegate.client.session.reader.ReadMark;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.LogRecords;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -21,27 +24,29 @@ import java.util.function.Consumer;
 public final class Follower implements AutoCloseable {
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
     private final SharedReads reads;
-    private final String name;
-    private final Consumer<? super LogRecord> handler;
+    private final ReadStart start;
+    private final BiConsumer<LogRecord, LogPosition> handler;
     private final SharedFeed feed;
     private final Runnable reportFailure = this::reportFailure;
     private Throwable failure;
-    private volatile long nextOffset;
+    private volatile LogPosition handled;
+    private volatile long handledCount;
     private volatile boolean isClosed;
 
-    Follower(final SharedReads reads, final String name, final long offset, final Consumer<? super LogRecord> handler) {
+    /** The handler receives each record with the position after it. */
+    Follower(final SharedReads reads, final ReadStart start, final BiConsumer<LogRecord, LogPosition> handler) {
         this.reads = reads;
-        this.name = name;
+        this.start = start;
         this.handler = handler;
-        feed = reads.start(new CursorRequest(name, StartOffsets.positionOf(offset), true, FetchCursor.Snapshots.SKIP));
+        feed = reads.start(start.request(true, FetchCursor.Snapshots.SKIP));
         try {
             feed.awaitStart();
         } catch (final RuntimeException | Error failure) {
             feed.close();
             throw failure;
         }
-        nextOffset = feed.offsetToDeliver();
-        feed.measureLagWith(this::nextOffset);
+        handled = feed.markDelivered().toPosition();
+        feed.measureLagWith(() -> handledCount);
         feed.consumeWith(this::deliver);
     }
 
@@ -49,8 +54,10 @@ public final class Follower implements AutoCloseable {
         try {
             final RecordQueue records = feed.poll();
             while (records != null && !isClosed && records.next()) {
-                handler.accept(LogRecords.copyOf(records, records.timestampNs()));
-                nextOffset = records.offset() + 1;
+                final LogPosition after = records.positionAfter();
+                handler.accept(LogRecords.copyOf(records, records.timestampNs()), after);
+                handled = after;
+                handledCount++;
             }
         } catch (final Throwable thrown) {
             // Records have been dropped, so not even a full heap may let the feed go on.
@@ -62,14 +69,23 @@ public final class Follower implements AutoCloseable {
     private void reportFailure() {
         feed.close();
         if (!isClosed) {
-            reads.reportEnd("The follower of " + name, failure);
+            reads.reportEnd("The follower of " + start.resource(), failure);
             completion.completeExceptionally(failure);
         }
     }
 
-    /** {@return the offset after the last record for which the handler has returned; at first, the starting offset} */
+    /** {@return the bookmark after the last record for which the handler has returned; at first, that of the start} */
+    public Bookmark bookmark() {
+        return start.bookmarkAt(handled);
+    }
+
+    /** {@return the offset of {@link #bookmark()}} Only this connection can check that a later read has the same history. */
     public long nextOffset() {
-        return nextOffset;
+        final LogPosition position = handled;
+        final ReadMark mark = new ReadMark();
+        mark.set(position);
+        reads.returned().add(start.resource(), position.offset(), mark);
+        return position.offset();
     }
 
     /**

@@ -20,7 +20,6 @@ public final class CursorRequest extends LinkRequest {
     private final String resource;
     private final byte[] name;
     private final FetchCursor cursor;
-    private final boolean loadsSnapshots;
 
     /** Throws {@link IllegalArgumentException} if the name is invalid. */
     public CursorRequest(
@@ -28,13 +27,16 @@ public final class CursorRequest extends LinkRequest {
             final LogPosition start,
             final boolean isFollowing,
             final FetchCursor.Snapshots snapshots) {
+        this(resource, new FetchCursor(start, isFollowing, snapshots));
+    }
+
+    CursorRequest(final String resource, final FetchCursor cursor) {
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
         }
         this.resource = resource;
         this.name = resource.getBytes(StandardCharsets.UTF_8);
-        this.cursor = new FetchCursor(start, isFollowing, snapshots);
-        this.loadsSnapshots = snapshots == FetchCursor.Snapshots.LOAD;
+        this.cursor = cursor;
     }
 
     public String resource() {
@@ -79,12 +81,12 @@ public final class CursorRequest extends LinkRequest {
         }
         final String check = cursor.failedCheck().isEmpty() ? "" : " detectedBy=client check=" + cursor.failedCheck();
         // A negative offset stands for a start that the gateway has not resolved.
-        final String offset = cursor.recordOffset() < 0 ? "" : "offset=" + cursor.recordOffset();
+        final String offset = cursor.offsetFailed() < 0 ? "" : "offset=" + cursor.offsetFailed();
         return switch (cursor.failure()) {
-            case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), loadsSnapshots);
-            case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.recordOffset());
+            case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), cursor.loadsSnapshots());
+            case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.offsetFailed());
             case OFFSET_MISMATCH ->
-                new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
+                new OffsetMismatchException(resource, 0, cursor.offsetFailed(), cursor.offsetNext());
             case CORRUPT_PAYLOAD ->
                 new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, (offset + check).strip());
             default -> new RefusedException(cursor.failure(), resource, 0, "");

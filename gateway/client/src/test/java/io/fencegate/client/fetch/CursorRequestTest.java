@@ -18,8 +18,7 @@ class CursorRequestTest {
     }
 
     private static String detailsOfDamageAt(final long offset) {
-        final CursorRequest request =
-                new CursorRequest("orders", StartOffsets.positionOf(offset), false, FetchCursor.Snapshots.SKIP);
+        final CursorRequest request = ReadStart.of("orders", offset).request(false, FetchCursor.Snapshots.SKIP);
         request.cursor().fail(Verdict.CORRUPT_PAYLOAD);
         return assertThrows(RefusedException.class, request::checkFailure).details();
     }

@@ -3,6 +3,7 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.ReadMark;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.takeover.RecordFeed;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ public final class SharedFeed implements RecordFeed {
     private volatile boolean isPolled;
     private long deliveredNs = System.nanoTime() - LINGER_NS;
     private Runnable consumer;
-    private volatile LongSupplier handledOffset;
+    private volatile LongSupplier handledCount;
     private Thread waiter;
     private boolean isScheduled;
     private boolean isConnectionClosed;
@@ -62,22 +63,18 @@ public final class SharedFeed implements RecordFeed {
         });
     }
 
-    /** Makes this feed count towards the follower lag. The supplier returns the offset after the last handled record. */
+    /** Makes this feed count towards the follower lag. The supplier returns the number of records that were handled. */
     public void measureLagWith(final LongSupplier handled) {
-        handledOffset = handled;
+        handledCount = handled;
     }
 
-    /** An idle consumer is measured by the cursor, which also passes the snapshots that no handler sees. */
     long lag() {
-        if (handledOffset == null) {
-            return 0;
-        }
-        return Math.max(0, cursor.offsetNext() - (isScheduled ? handledOffset.getAsLong() : cursor.offsetToDeliver()));
+        return handledCount == null ? 0 : Math.max(0, cursor.recordCountKnown() - handledCount.getAsLong());
     }
 
     /** Waits until the gateway has accepted the offset, or throws why not. */
     public void awaitStart() {
-        await(() -> request.responses() > 0 || isReady());
+        await(() -> cursor.isAccepted() || isReady());
         loop.locked(() -> {
             checkFailure();
             return null;
@@ -176,6 +173,15 @@ public final class SharedFeed implements RecordFeed {
     /** See {@link FetchCursor#offsetToDeliver}. */
     public long offsetToDeliver() {
         return loop.locked(cursor, FetchCursor::offsetToDeliver);
+    }
+
+    /** Returns a copy of {@link FetchCursor#markDelivered}. */
+    public ReadMark markDelivered() {
+        final ReadMark copy = new ReadMark();
+        return loop.locked(() -> {
+            copy.set(cursor.markDelivered());
+            return copy;
+        });
     }
 
     @Override

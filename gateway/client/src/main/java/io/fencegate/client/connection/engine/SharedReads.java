@@ -3,7 +3,9 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.fetch.CursorRequest;
 import io.fencegate.client.fetch.FetchLinks;
 import io.fencegate.client.fetch.PendingList;
-import io.fencegate.client.fetch.StartOffsets;
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.fetch.ReturnedOffsets;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.reader.FetchCursor;
@@ -14,12 +16,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The reads, follows and listings of one connection. They outlive its polling client. Public methods are thread-safe. */
 public final class SharedReads implements Task {
     private final Set<SharedFeed> feeds = new LinkedHashSet<>();
     private final List<Listing> listings = new ArrayList<>();
+    private final ReturnedOffsets returned = new ReturnedOffsets();
     private final ClientLoop loop;
     private boolean isDetached;
     private boolean hasProgress;
@@ -46,16 +50,37 @@ public final class SharedReads implements Task {
         return feed;
     }
 
+    /** Returns the plain offsets that this connection has returned. */
+    public ReturnedOffsets returned() {
+        return returned;
+    }
+
     /** Reads on the calling thread, and returns the next offset. */
     public long read(final String name, final long offset, final Consumer<? super LogRecord> handler) {
-        try (SharedFeed feed =
-                start(new CursorRequest(name, StartOffsets.positionOf(offset), false, FetchCursor.Snapshots.SKIP))) {
-            for (RecordQueue records = feed.take(); records != null; records = feed.take()) {
-                while (records.next()) {
-                    handler.accept(LogRecords.copyOf(records, records.timestampNs()));
-                }
+        try (SharedFeed feed = start(returned.startAt(name, offset).request(false, FetchCursor.Snapshots.SKIP))) {
+            drain(feed, record -> handler.accept(LogRecords.copyOf(record, record.timestampNs())));
+            final long next = feed.offsetToDeliver();
+            returned.add(name, next, feed.markDelivered());
+            return next;
+        }
+    }
+
+    /** Reads on the calling thread, and returns the bookmark of the end. */
+    public Bookmark read(final ReadStart from, final BiConsumer<? super LogRecord, ? super Bookmark> handler) {
+        try (SharedFeed feed = start(from.request(false, FetchCursor.Snapshots.SKIP))) {
+            drain(
+                    feed,
+                    record -> handler.accept(
+                            LogRecords.copyOf(record, record.timestampNs()), from.bookmarkAt(record.positionAfter())));
+            return from.bookmarkAt(feed.markDelivered().toPosition());
+        }
+    }
+
+    private static void drain(final SharedFeed feed, final Consumer<RecordQueue> handler) {
+        for (RecordQueue records = feed.take(); records != null; records = feed.take()) {
+            while (records.next()) {
+                handler.accept(records);
             }
-            return feed.offsetToDeliver();
         }
     }
 

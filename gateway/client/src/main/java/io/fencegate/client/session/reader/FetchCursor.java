@@ -18,7 +18,9 @@ import io.fencegate.core.grant.Verdict;
  * the gateway reads while this one is verified.
  *
  * <p>The first fetch, and the first after a lost connection, is linearizable and does not wait. It fixes the end of a
- * read that does not follow, and shows at once whether the history has changed.
+ * read that does not follow, and shows at once whether the history has changed. It starts one record early if the
+ * cursor has that record's fingerprint, and compares the two. Only if the record is gone does the cursor rely on the
+ * gateway's check of generation and position, which a restored journal could pass with another record.
  *
  * <p>Not thread-safe. Deterministic, and does not allocate per record.
  */
@@ -43,12 +45,24 @@ public final class FetchCursor {
         SKIP,
         /** They are queued like other records. */
         DELIVER,
+        /** They are queued like other records, but those that a trim has removed are not missed. */
+        DELIVER_REMAINING,
         /**
          * If the next record was trimmed, or the cursor starts at the first offset, the snapshot at the first offset is
          * queued with {@link RecordQueue#LOAD}. That may start again before its last chunk. Other chunks are queued too,
          * but may lack their payloads.
          */
         LOAD
+    }
+
+    /** Who has chosen the start. An application may ask for a bookmark before the first record is delivered. */
+    public enum Origin {
+        /** The library. Another journal ends the read. */
+        INTERNAL,
+        /** An application. Another journal ends the read once it has begun. */
+        OFFSET,
+        /** An application. The read continues in any journal that has its last record. */
+        BOOKMARK
     }
 
     private enum Loading {
@@ -59,23 +73,25 @@ public final class FetchCursor {
 
     private final RecordQueue records = new RecordQueue();
     private final PayloadCrc crc = new PayloadCrc();
-    private final Mark received = new Mark();
+    private final ReadMark received = new ReadMark();
 
     /** The end of the last whole batch. */
-    private final Mark committed = new Mark();
+    private final ReadMark committed = new ReadMark();
 
     /** The end of the response that is about to be verified. */
-    private final Mark ahead = new Mark();
+    private final ReadMark ahead = new ReadMark();
 
     private final boolean isFollowing;
     private final Snapshots snapshots;
+    private final Origin origin;
     private Loading loading = Loading.NO;
 
     /** Where the next request starts: {@link #received} or {@link #ahead}. */
-    private Mark requested = received;
+    private ReadMark requested = received;
 
-    private GatewayIdentity gateway;
-    private long incarnation;
+    /** The gateway that has responded since the last lost connection, or null. */
+    private GatewayIdentity peer;
+
     private long offsetEnd = NO_END;
     private long offsetFirst;
     private long offsetNext;
@@ -83,6 +99,12 @@ public final class FetchCursor {
     private boolean isInFlight;
     private boolean isVerified;
     private boolean hasStarted;
+    private boolean isAccepted;
+    private boolean isInSnapshot;
+
+    /** Whether the next request starts one record early. */
+    private boolean isLastDue;
+
     private boolean wereChunksOmitted;
     private Verdict failure;
     private String failedCheck = "";
@@ -90,18 +112,26 @@ public final class FetchCursor {
 
     /** A cursor that does not follow ends with the last record that was acknowledged before its first fetch. */
     public FetchCursor(final LogPosition start, final boolean isFollowing, final Snapshots snapshots) {
+        this(start, isFollowing, snapshots, Origin.INTERNAL);
+    }
+
+    public FetchCursor(
+            final LogPosition start, final boolean isFollowing, final Snapshots snapshots, final Origin origin) {
         this.isFollowing = isFollowing;
         this.snapshots = snapshots;
-        gateway = start.gateway();
-        incarnation = start.incarnation();
-        hasStarted = start.offset() > 0 && start.gateway() != null;
-        committed.offset = start.offset();
-        committed.generation = start.generationLast();
-        committed.position = start.positionLast();
+        this.origin = origin;
+        committed.set(start);
+        hasStarted = committed.hasHistory();
+        isLastDue = needsLastRecord();
         received.set(committed);
         if (snapshots == Snapshots.LOAD && start.offset() == FetchModes.OFFSET_FIRST) {
             loading = Loading.FIRST_CHUNK_DUE;
         }
+    }
+
+    /** To compare it with the one that was read, or to have it for a bookmark of the start. */
+    private boolean needsLastRecord() {
+        return committed.offset > 0 && (committed.fingerprint != 0 || origin != Origin.INTERNAL && !isAccepted);
     }
 
     /** Returns whether a request is due: none is in flight, and the consumer keeps up. */
@@ -110,19 +140,27 @@ public final class FetchCursor {
     }
 
     public long recordOffset() {
-        return requested.offset;
+        return requested.offset - (isLastDue ? 1 : 0);
     }
 
     public long incarnation() {
-        return incarnation;
+        return committed.incarnation;
     }
 
+    /**
+     * Returns the newest generation that is known to have had the last record. Its start has synced that record, and
+     * the gateway is more likely to know where it ended.
+     */
     public long generationLast() {
-        return requested.generation;
+        if (positionLast() == 0) {
+            return 0;
+        }
+        final boolean hadRecord = committed.gateway != null && (isVerified || committed.fingerprint != 0);
+        return Math.max(requested.generation, hadRecord ? committed.gateway.generation() : 0);
     }
 
     public long positionLast() {
-        return requested.position;
+        return isLastDue ? 0 : requested.position;
     }
 
     /** Limits the records of the first response, for a consumer that may need no more. */
@@ -139,7 +177,7 @@ public final class FetchCursor {
         }
         return offsetEnd == NO_END
                 ? Integer.MAX_VALUE
-                : (int) Math.max(1, Math.min(offsetEnd - requested.offset, Integer.MAX_VALUE));
+                : (int) Math.max(1, Math.min(offsetEnd - recordOffset(), Integer.MAX_VALUE));
     }
 
     public int waitMs() {
@@ -152,7 +190,7 @@ public final class FetchCursor {
     }
 
     private boolean omitsChunks() {
-        return snapshots != Snapshots.DELIVER && loading == Loading.NO;
+        return snapshots == Snapshots.SKIP || snapshots == Snapshots.LOAD && loading == Loading.NO;
     }
 
     public void onSent() {
@@ -164,8 +202,10 @@ public final class FetchCursor {
     public void onConnectionLost() {
         isInFlight = false;
         isVerified = false;
+        peer = null;
         requested = received;
         dropIncompleteBatch();
+        isLastDue = needsLastRecord();
     }
 
     /**
@@ -178,7 +218,8 @@ public final class FetchCursor {
         if (!isVerified
                 || loading != Loading.NO
                 || response.verdict() != Verdict.FOUND
-                || response.incarnation() != incarnation
+                || !isFrom(peer, response)
+                || response.incarnation() != committed.incarnation
                 || response.recordOffset() != received.offset) {
             return false;
         }
@@ -210,77 +251,153 @@ public final class FetchCursor {
                 return false;
             }
             case FOUND, TRIMMED, OFFSET_MISMATCH, HISTORY_CHANGED -> onHistory(response);
-            default -> fail(response.verdict());
+            default -> onRefused(response.verdict());
         }
         return true;
     }
 
+    /** Damage to a record that was read earlier does not end the read. */
+    private void onRefused(final Verdict verdict) {
+        if (verdict == Verdict.CORRUPT_PAYLOAD && isLastDue) {
+            isLastDue = false;
+        } else {
+            fail(verdict);
+        }
+    }
+
     private void onHistory(final FetchResponse response) {
-        if (!acceptsGateway(response.journalId(), response.generation())) {
+        if ((peer == null || !isFrom(peer, response)) && !acceptsPeer(response)) {
             return;
         }
         offsetFirst = response.offsetFirst();
         offsetNext = response.offsetNext();
         final Verdict verdict = response.verdict();
-        if (verdict == Verdict.HISTORY_CHANGED || incarnation != 0 && incarnation != response.incarnation()) {
+        if (verdict == Verdict.HISTORY_CHANGED || incarnation() != 0 && incarnation() != response.incarnation()) {
             fail(Verdict.HISTORY_CHANGED);
-        } else if (verdict == Verdict.TRIMMED) {
-            onTrimmed();
         } else if (verdict == Verdict.OFFSET_MISMATCH || !isVerified && received.offset > offsetNext) {
             fail(hasStarted ? Verdict.HISTORY_CHANGED : Verdict.OFFSET_MISMATCH);
+        } else if (isLastDue) {
+            onLastRecord(response);
+        } else if (committed.hasHistory() && !committed.gateway.mayBecome(peer)) {
+            // In another journal only the record itself is evidence.
+            fail(Verdict.HISTORY_CHANGED);
+        } else if (verdict == Verdict.TRIMMED) {
+            onTrimmed(response);
         } else {
-            onFound(response);
+            onFound(response, response.recordOffset());
         }
     }
 
-    private boolean acceptsGateway(final long journalId, final long generation) {
-        if (gateway != null && gateway.journalId() == journalId && gateway.generation() == generation) {
-            return true;
-        }
-        final GatewayIdentity found = new GatewayIdentity(journalId, generation);
-        if (gateway != null && !gateway.mayBecome(found)) {
+    private static boolean isFrom(final GatewayIdentity gateway, final FetchResponse response) {
+        return gateway.journalId() == response.journalId() && gateway.generation() == response.generation();
+    }
+
+    private boolean acceptsPeer(final FetchResponse response) {
+        final GatewayIdentity found = new GatewayIdentity(response.journalId(), response.generation());
+        final boolean allowsOther = origin == Origin.BOOKMARK || origin == Origin.OFFSET && !isAccepted;
+        if (committed.gateway != null && !committed.gateway.mayBecome(found) && !allowsOther) {
             gatewayFound = found;
             fail(Verdict.HISTORY_CHANGED);
             return false;
         }
-        gateway = found;
+        if (peer != null) {
+            // The request has relied on what another gateway has confirmed.
+            onConnectionLost();
+            return false;
+        }
+        peer = found;
         return true;
     }
 
-    private void onTrimmed() {
-        if (snapshots != Snapshots.LOAD) {
-            fail(Verdict.TRIMMED);
-            return;
+    /** A {@code TRIMMED} response has the record's header for as long as the gateway stores it. */
+    private void onLastRecord(final FetchResponse response) {
+        isLastDue = false;
+        final boolean isFound = response.verdict() == Verdict.FOUND;
+        if (isFound && response.recordOffset() != committed.offset - 1) {
+            failCheck("offset");
+        } else if (response.nextRecord()) {
+            final boolean isSame = committed.fingerprint != 0
+                    ? committed.fingerprint == ReadMark.fingerprintOf(response)
+                    : !committed.hasHistory() || committed.gateway.mayBecome(peer);
+            if (!isSame) {
+                fail(Verdict.HISTORY_CHANGED);
+                return;
+            }
+            committed.setLast(response);
+            received.set(committed);
+            adoptHistory(response);
+            if (isFound) {
+                onFound(response, committed.offset);
+            }
         }
-        committed.set(new Mark());
-        committed.offset = FetchModes.OFFSET_FIRST;
-        dropIncompleteBatch();
-        loading = Loading.FIRST_CHUNK_DUE;
-        // The snapshot may lie after the end that was fixed earlier.
-        offsetEnd = NO_END;
-        isVerified = false;
     }
 
-    private void onFound(final FetchResponse response) {
+    private void adoptHistory(final FetchResponse response) {
+        committed.incarnation = response.incarnation();
+        committed.gateway = peer;
+        received.incarnation = committed.incarnation;
+        received.gateway = peer;
+    }
+
+    private void onTrimmed(final FetchResponse response) {
+        if (lacksOnlyChunks(response)) {
+            // Nothing is committed, because power loss may yet give the chunks' offsets to other records.
+            accept(response);
+            received.offset = offsetFirst;
+            received.batchRemaining = ReadMark.BATCH_UNKNOWN;
+        } else if (snapshots == Snapshots.LOAD) {
+            committed.set(new LogPosition(FetchModes.OFFSET_FIRST, incarnation(), 0, 0, peer));
+            dropIncompleteBatch();
+            loading = Loading.FIRST_CHUNK_DUE;
+            // The snapshot may lie after the end that was fixed earlier.
+            offsetEnd = NO_END;
+            isVerified = false;
+        } else {
+            fail(Verdict.TRIMMED);
+        }
+    }
+
+    /** A standby must end at a record, which a take-over compares with the resource's last. */
+    private boolean lacksOnlyChunks(final FetchResponse response) {
+        return response.recordOffset() == offsetFirst
+                && offsetFirst > received.offset
+                && received.offset >= 0
+                && received.batchRemaining <= 0
+                && switch (snapshots) {
+                    case SKIP, DELIVER_REMAINING -> true;
+                    case DELIVER -> false;
+                    case LOAD -> loading == Loading.NO && offsetFirst < Math.min(offsetEnd, offsetNext);
+                };
+    }
+
+    private void accept(final FetchResponse response) {
+        if (!isFollowing && !isVerified) {
+            // Power loss or a restore may have taken records that have not been read yet.
+            offsetEnd = Math.min(offsetEnd, offsetNext);
+        }
+        adoptHistory(response);
+        hasStarted = true;
+        isVerified = !isLastDue;
+        isAccepted |= isVerified;
+    }
+
+    /** The response's next record, if it has one, is at {@code offset}. */
+    private void onFound(final FetchResponse response, final long offset) {
         if (received.offset < 0) {
             committed.offset = received.offset == FetchModes.OFFSET_FIRST ? offsetFirst : offsetNext;
             received.set(committed);
+            isLastDue = committed.offset == offsetNext && needsLastRecord();
         }
-        if (!isFollowing && offsetEnd == NO_END) {
-            offsetEnd = offsetNext;
-        }
-        incarnation = response.incarnation();
-        isVerified = true;
-        hasStarted = true;
-        records.identify(incarnation, gateway);
+        accept(response);
+        records.continueAt(committed);
         if (!response.nextRecord()) {
             records.shrink();
-        } else if (response.recordOffset() != received.offset) {
+        } else if (offset != received.offset) {
             failCheck("offset");
         } else {
-            do {
+            for (boolean hasRecord = true; hasRecord && !isEnded(); hasRecord = response.nextRecord()) {
                 onRecord(response);
-            } while (!isEnded() && response.nextRecord());
+            }
         }
         if (failure == null && loading != Loading.NO && received.offset >= Math.min(offsetEnd, offsetNext)) {
             fail(Verdict.TRIMMED);
@@ -299,13 +416,12 @@ public final class FetchCursor {
         }
     }
 
-    /** A read may start inside a batch, and so may a resource's history after a trim. */
     private boolean isInOrder(final FetchResponse record) {
         final int index = record.batchIndex();
         final int count = record.batchCount();
         final boolean isNextOfBatch = received.batchRemaining > 0
                 ? index > 0 && count - index == received.batchRemaining
-                : index == 0 || received.position == 0;
+                : index == 0 || received.batchRemaining == ReadMark.BATCH_UNKNOWN;
         return isNextOfBatch
                 && index < count
                 && count <= WireLimits.BATCH_COUNT_MAX
@@ -338,9 +454,9 @@ public final class FetchCursor {
 
     private void advance(final FetchResponse record) {
         received.offset++;
-        received.generation = record.recordGeneration();
-        received.position = record.position();
-        received.batchRemaining = record.batchCount() - record.batchIndex() - 1;
+        received.setLast(record);
+        isInSnapshot = record.flags() != RecordFlags.NONE;
+        received.recordCount += isInSnapshot ? 0 : 1;
         if (received.batchRemaining == 0) {
             records.commit();
             committed.set(received);
@@ -372,7 +488,13 @@ public final class FetchCursor {
 
     /** Returns whether no more records will be queued: the read is complete, or has failed. */
     public boolean isEnded() {
-        return failure != null || offsetEnd != NO_END && committed.offset >= offsetEnd && loading == Loading.NO;
+        return failure != null
+                || isAccepted && received.offset >= offsetEnd && received.batchRemaining <= 0 && loading == Loading.NO;
+    }
+
+    /** Returns whether the gateway has accepted the start. */
+    public boolean isAccepted() {
+        return isAccepted;
     }
 
     /** Returns whether the gateway has accepted the position since the last lost connection. */
@@ -387,7 +509,33 @@ public final class FetchCursor {
 
     /** Returns the offset of the next record to deliver; negative while a special offset is not resolved. */
     public long offsetToDeliver() {
-        return records.hasNext() ? records.nextOffset() : committed.offset;
+        if (records.hasNext()) {
+            return records.nextOffset();
+        }
+        // At the end of a read, trimmed chunks may lie between the two.
+        return isEnded() ? received.offset : committed.offset;
+    }
+
+    /** Returns the point after the delivered records. Only chunks lie between it and {@link #offsetToDeliver()}. */
+    public ReadMark markDelivered() {
+        return records.hasNext() ? records.markAfter() : committed;
+    }
+
+    /**
+     * Returns how many records the gateway is known to have, from the start of the read on. Chunks that have been
+     * fetched do not count, and nothing counts that lies beyond a snapshot which is being fetched.
+     */
+    public long recordCountKnown() {
+        return received.recordCount + (isInSnapshot || !isAccepted ? 0 : Math.max(0, offsetNext - received.offset));
+    }
+
+    /** Returns the offset at which the read has got stuck; negative while a special offset is not resolved. */
+    public long offsetFailed() {
+        return received.offset;
+    }
+
+    public boolean loadsSnapshots() {
+        return snapshots == Snapshots.LOAD;
     }
 
     /** Returns why the read has failed, or null. */
@@ -412,26 +560,11 @@ public final class FetchCursor {
 
     /** Returns the journal that was read, or null before the first response. */
     public GatewayIdentity gateway() {
-        return gateway;
+        return committed.gateway;
     }
 
     /** Returns the gateway that ended the read because its journal was replaced or restored; otherwise null. */
     public GatewayIdentity gatewayFound() {
         return gatewayFound;
-    }
-
-    /** A point between two records. */
-    private static final class Mark {
-        private long offset;
-        private long generation;
-        private long position;
-        private int batchRemaining;
-
-        void set(final Mark other) {
-            offset = other.offset;
-            generation = other.generation;
-            position = other.position;
-            batchRemaining = other.batchRemaining;
-        }
     }
 }

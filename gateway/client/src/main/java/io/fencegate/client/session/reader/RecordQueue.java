@@ -1,6 +1,5 @@
 package io.fencegate.client.session.reader;
 
-import io.fencegate.client.session.writer.GatewayIdentity;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
@@ -31,16 +30,19 @@ public final class RecordQueue {
     private static final int FLAGS = 52;
     private static final int BATCH_INDEX = 56;
     private static final int BATCH_COUNT = 60;
-    private static final int HEAD_LENGTH = 64;
+    private static final int FINGERPRINT = 64;
+    private static final int HEAD_LENGTH = 72;
     private static final int IDLE_CAPACITY_MAX = 4096;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(ArrayUtil.EMPTY_BYTE_ARRAY);
+
+    /** The point after the current record. */
+    private final ReadMark after = new ReadMark();
+
     private int current;
     private int head;
     private int committed;
     private int tail;
-    private long incarnation;
-    private GatewayIdentity gateway;
 
     RecordQueue() {}
 
@@ -58,6 +60,7 @@ public final class RecordQueue {
         buffer.putInt(tail + FLAGS, flags);
         buffer.putInt(tail + BATCH_INDEX, record.batchIndex());
         buffer.putInt(tail + BATCH_COUNT, record.batchCount());
+        buffer.putLong(tail + FINGERPRINT, ReadMark.fingerprintOf(record));
         final int payload = tail + HEAD_LENGTH;
         buffer.putBytes(payload, record.buffer(), record.payloadOffset(), length);
         tail += entryLength(length);
@@ -92,9 +95,13 @@ public final class RecordQueue {
         tail = committed;
     }
 
-    void identify(final long newIncarnation, final GatewayIdentity newGateway) {
-        incarnation = newIncarnation;
-        gateway = newGateway;
+    /** Notes where the records that are added next begin, and in which history. */
+    void continueAt(final ReadMark point) {
+        if (hasNext()) {
+            after.gateway = point.gateway;
+        } else {
+            after.set(point);
+        }
     }
 
     /** Frees the memory of an earlier burst, unless it is in use. */
@@ -128,7 +135,7 @@ public final class RecordQueue {
         taken.buffer.wrap(array);
         taken.committed = array.length;
         taken.tail = array.length;
-        taken.identify(incarnation, gateway);
+        taken.after.set(after);
         head = committed;
         return taken;
     }
@@ -144,12 +151,20 @@ public final class RecordQueue {
         }
         current = head;
         head += entryLength(payloadLength());
+        after.offset = offset() + 1;
+        after.generation = generation();
+        after.position = position();
+        after.fingerprint = buffer.getLong(current + FINGERPRINT);
         return true;
     }
 
     /** Returns the position of a reader that has processed the current record. */
     public LogPosition positionAfter() {
-        return new LogPosition(offset() + 1, incarnation, generation(), position(), gateway);
+        return after.toPosition();
+    }
+
+    ReadMark markAfter() {
+        return after;
     }
 
     public long offset() {

@@ -96,6 +96,7 @@ class FetchCursorTest {
         assertTrue(cursor.tryReadAhead(resource.respond(cursor, Verdict.FOUND)));
         cursor.onSent();
         cursor.onConnectionLost();
+        assertEquals(List.of(), fetch(cursor), "the last record is compared first");
         assertEquals(List.of("1=b"), fetch(cursor));
     }
 
