@@ -122,7 +122,7 @@ final class Connector implements ClientSource {
                 if (client.poll() == 0) {
                     LockSupport.parkNanos(POLL_NS);
                 }
-                if (System.nanoTime() - startNs > limitNs || hasMoved()) {
+                if (System.nanoTime() - startNs > limitNs || hasFailed() || hasMoved()) {
                     throw new NotReachableException(
                             "The sequencer did not respond in time: unreachable=sequencer endpoints="
                                     + sequencerOf(local) + ". Check that its nodes are running.",
@@ -131,7 +131,7 @@ final class Connector implements ClientSource {
             }
         } catch (final LeaseRefusedException ignored) {
             // Any response proves the address and the login.
-        } catch (final RuntimeException failure) {
+        } catch (final RuntimeException | LinkageError failure) {
             client.close();
             if (failure instanceof NotReachableException) {
                 checkHosts(sequencerOf(local), failure);
@@ -268,7 +268,7 @@ final class Connector implements ClientSource {
                 }
                 throw new NotReachableException(
                         "Cannot start the embedded media driver: unreachable=mediaDriver cause=\"" + failure
-                                + "\". Check the space and the permissions of /dev/shm, or of -Daeron.dir.",
+                                + "\". Check the space and the permissions of /dev/shm.",
                         failure);
             }
         }
