@@ -21,8 +21,7 @@ final class Boot4Health {
         return () -> {
             final ConnectionState state = gate.state();
             return (state == ConnectionState.CONNECTED ? Health.up() : Health.down())
-                    .withDetail("state", state.name())
-                    .withDetail("clientId", String.format("%016x", gate.clientId()))
+                    .withDetails(HealthDetails.of(gate, state))
                     .build();
         };
     }

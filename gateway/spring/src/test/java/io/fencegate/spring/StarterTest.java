@@ -17,6 +17,8 @@ import io.fencegate.testsupport.Await;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ConcurrentModificationException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -64,6 +67,32 @@ class StarterTest {
                 Await.until(() -> health.health().getStatus().equals(Status.UP));
                 Await.until(context.getBean(FencegateLeader.class)::isLeader);
             }
+        }
+    }
+
+    @Test
+    void healthNamesACauseThatMayPass(@TempDir final Path empty) {
+        assertHealthNames("fencegate:local?dir=" + empty, "DISCONNECTED", "No Fencegate is running");
+    }
+
+    @Test
+    void healthNamesAPermanentCause(final EmbeddedFencegate fencegate) {
+        System.setProperty("aeron.mtu.length", "7");
+        try {
+            assertHealthNames(fencegate.udpUrl(), "CLOSED", "mtuLength=7");
+        } finally {
+            System.clearProperty("aeron.mtu.length");
+        }
+    }
+
+    private static void assertHealthNames(final String url, final String state, final String cause) {
+        try (var context = start(url, none -> {})) {
+            final HealthIndicator health = context.getBean(HealthIndicator.class);
+            Await.until(() -> health.health().getDetails().containsKey("error"));
+            final var report = health.health();
+            assertEquals(Status.DOWN, report.getStatus());
+            assertEquals(state, report.getDetails().get("state"));
+            assertTrue(report.getDetails().get("error").toString().contains(cause), report::toString);
         }
     }
 
@@ -121,13 +150,16 @@ class StarterTest {
             throws Exception {
         try (var context = start(fencegate.url(), none -> {}, "fencegate.lock-prefix=shop/")) {
             final FencegateLockRegistry locks = context.getBean(FencegateLockRegistry.class);
-            locks.executeLocked(7, () -> {
-                locks.obtain("7").held().write(PAYLOAD);
-                assertFalse(other.lock("shop/7").tryLock());
-                fencegate.expireLease("shop/7");
-                assertThrows(
-                        LockLostException.class, () -> locks.obtain(7L).held().write(PAYLOAD));
-            });
+            assertThrows(
+                    ConcurrentModificationException.class,
+                    () -> locks.executeLocked(7, () -> {
+                        locks.obtain("7").held().write(PAYLOAD);
+                        assertFalse(other.lock("shop/7").tryLock());
+                        fencegate.expireLease("shop/7");
+                        assertThrows(
+                                LockLostException.class,
+                                () -> locks.obtain(7L).held().write(PAYLOAD));
+                    }));
             assertThrows(IllegalArgumentException.class, () -> locks.obtain(new Object()));
         }
     }

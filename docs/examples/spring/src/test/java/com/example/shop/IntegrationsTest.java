@@ -1,7 +1,9 @@
 package com.example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.spring.FencegateLockRegistry;
@@ -12,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ConcurrentModificationException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.util.ClassUtils;
 
 /** The starter with the real actuator, ShedLock and Spring Integration. */
 @SpringBootTest(
@@ -79,6 +84,20 @@ class IntegrationsTest {
     void theRegistryIsFoundByItsInterface(@Autowired ApplicationContext context) {
         var type = ResolvableType.forClass(LockRegistry.class);
         assertThat(context.getBeanProvider(type).getObject()).isInstanceOf(FencegateLockRegistry.class);
+    }
+
+    /** By reflection, because this file is also compiled against Spring Integration 6. */
+    @Test
+    void aLockIsADistributedLockWhereThatExists(@Autowired FencegateLockRegistry locks) throws Exception {
+        String name = "org.springframework.integration.support.locks.DistributedLock";
+        assumeTrue(ClassUtils.isPresent(name, null));
+        var lock = locks.obtain("timed");
+        Class.forName(name).getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
+        RenewableLockRegistry.class
+                .getMethod("renewLock", Object.class, Duration.class)
+                .invoke(locks, "timed", Duration.ofHours(1));
+        fencegate.expireLease("timed");
+        assertThatThrownBy(lock::unlock).isInstanceOf(ConcurrentModificationException.class);
     }
 
     @Test

@@ -1,0 +1,107 @@
+package io.fencegate.spring;
+
+import io.fencegate.client.connection.FencedLock;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.LockAdapter;
+import io.fencegate.client.error.LockLostException;
+import java.time.Duration;
+import java.util.ConcurrentModificationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** A lock with the contract of Spring Integration's registries. Thread-safe. */
+class RegistryLock extends LockAdapter {
+    private final FencegateConnection gate;
+    private final RunningWork work;
+
+    RegistryLock(final FencegateConnection gate, final FencedLock lock, final RunningWork work) {
+        super(lock.throwOnOutage());
+        this.gate = gate;
+        this.work = work;
+    }
+
+    @Override
+    public FencedLock withMinimumHold(final Duration minimum) {
+        return RegistryLocks.create(gate, super.withMinimumHold(minimum), work);
+    }
+
+    @Override
+    public void lock() {
+        super.lock();
+        track(true);
+    }
+
+    @Override
+    public void lockInterruptibly() throws InterruptedException {
+        super.lockInterruptibly();
+        track(true);
+    }
+
+    @Override
+    public boolean tryLock() {
+        return track(super.tryLock());
+    }
+
+    @Override
+    public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
+        return track(super.tryLock(time, unit));
+    }
+
+    /** Implements {@code DistributedLock}. */
+    public void lock(final Duration ttl) {
+        withTtl(ttl).lock();
+        track(true);
+    }
+
+    /** Implements {@code DistributedLock}. */
+    public boolean tryLock(final Duration wait, final Duration ttl) throws InterruptedException {
+        return track(withTtl(ttl).tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS));
+    }
+
+    private FencedLock withTtl(final Duration ttl) {
+        return gate.lock(name(), ttl).throwOnOutage();
+    }
+
+    private boolean track(final boolean isAcquired) {
+        if (isAcquired && holdCount() == 1) {
+            onEnded(work.begin());
+        }
+        return isAcquired;
+    }
+
+    @Override
+    public void unlock() {
+        if (holdCount() > 1) {
+            super.unlock();
+            return;
+        }
+        final Supplier<LockLostException> loss = loss();
+        // If this throws a write's failure, that says more than the loss would: the write may be in doubt.
+        super.unlock();
+        final LockLostException cause = loss.get();
+        if (cause != null) {
+            throw new ConcurrentModificationException(
+                    "The lock " + name()
+                            + " was lost before it was unlocked, so another holder may have run meanwhile.",
+                    cause);
+        }
+    }
+
+    /** Throws unless this thread holds the lock. Unlike {@code isHeld()}, it does not let the thread skip its unlock. */
+    void checkHeld() {
+        final LockLostException cause = loss().get();
+        if (cause != null) {
+            throw new IllegalStateException("Cannot renew the lock " + name() + ", because it was lost.", cause);
+        }
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof RegistryLock that && gate == that.gate && name().equals(that.name());
+    }
+
+    @Override
+    public int hashCode() {
+        return name().hashCode();
+    }
+}
