@@ -6,9 +6,13 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.LeaderElection;
 import io.fencegate.client.connection.LeaderListener;
 import io.fencegate.client.connection.RevocationReason;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -25,6 +29,13 @@ public final class FencegateLeader implements SmartLifecycle {
     private final String name;
     private final ApplicationEventPublisher events;
     private volatile Candidate candidate;
+    private volatile Thread listenerThread;
+
+    /** Completes when the listeners of every closed candidate have returned. */
+    private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
+
+    /** When Spring began to wait for that, if it has. */
+    private OptionalLong awaitedSinceNs = OptionalLong.empty();
 
     /**
      * Creates a participant, which joins the election when Spring starts it.
@@ -45,12 +56,18 @@ public final class FencegateLeader implements SmartLifecycle {
         return name;
     }
 
-    /** {@return whether this instance is the leader, by its own clock} */
+    /** {@return whether this instance is the leader, by its own clock, and has not been asked to resign or stop} */
     public boolean isLeader() {
-        return held().isPresent();
+        final Candidate current = candidate;
+        return current != null && current.isLeader() && held().isPresent();
     }
 
-    /** {@return the lock for fenced writes, which the caller does not close; empty unless this instance is the leader} */
+    /**
+     * Returns the lock for fenced writes, which the caller does not close. A leader that steps down has it until its
+     * listeners of {@link LeaderElectedEvent} return.
+     *
+     * @return the lock, or empty if this instance does not hold it
+     */
     public Optional<HeldLock> held() {
         return Optional.ofNullable(held.get()).filter(HeldLock::isHeld);
     }
@@ -72,12 +89,44 @@ public final class FencegateLeader implements SmartLifecycle {
         }
     }
 
+    /** Leaves the election, and waits up to 3 s for the listeners and the release. */
     @Override
-    public synchronized void stop() {
-        if (candidate != null) {
-            candidate.close();
-            candidate = null;
+    public void stop() {
+        final Candidate left = leave();
+        if (left != null) {
+            left.close();
         }
+    }
+
+    /** Leaves the election, and calls back after the listeners and the release. The lease is kept until then. */
+    @Override
+    public synchronized void stop(final Runnable callback) {
+        leave();
+        awaitedSinceNs = OptionalLong.of(System.nanoTime());
+        stopped().thenRun(callback);
+    }
+
+    private synchronized Candidate leave() {
+        final Candidate left = candidate;
+        if (left != null) {
+            candidate = null;
+            stopped = CompletableFuture.allOf(stopped, left.closeAsync());
+            awaitedSinceNs = OptionalLong.empty();
+        }
+        return left;
+    }
+
+    /** A listener that closes the context cannot wait for itself. */
+    private CompletableFuture<Void> stopped() {
+        return Thread.currentThread() == listenerThread ? CompletableFuture.completedFuture(null) : stopped;
+    }
+
+    /** Completes when the listeners have returned, or Spring's wait for them has lasted for its timeout. */
+    synchronized CompletableFuture<Void> stopped(final Duration timeout) {
+        final CompletableFuture<Void> result = stopped().copy();
+        awaitedSinceNs.ifPresent(sinceNs -> result.completeOnTimeout(
+                null, TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - sinceNs), TimeUnit.NANOSECONDS));
+        return result;
     }
 
     @Override
@@ -91,17 +140,31 @@ public final class FencegateLeader implements SmartLifecycle {
         return ExecutorConfigurationSupport.DEFAULT_PHASE - 1;
     }
 
+    @Override
+    public String toString() {
+        return "FencegateLeader[" + name + "]";
+    }
+
     private final class Publisher implements LeaderListener {
         private final CompletableFuture<Void> stored = new CompletableFuture<>();
         private HeldLock own;
 
         @Override
-        public void onElected(final HeldLock lock) {
+        public void onElected(final HeldLock lock) throws InterruptedException {
             // A listener may resign, which needs start() to have stored the candidate.
             stored.join();
             own = lock;
             held.set(lock);
-            events.publishEvent(new LeaderElectedEvent(FencegateLeader.this, lock));
+            listenerThread = Thread.currentThread();
+            try {
+                events.publishEvent(new LeaderElectedEvent(FencegateLeader.this, lock));
+            } catch (final UndeclaredThrowableException wrapped) {
+                // Spring wraps a listener's checked exception, but this one is the normal end of a leader's work.
+                if (wrapped.getCause() instanceof InterruptedException interrupted) {
+                    throw interrupted;
+                }
+                throw wrapped;
+            }
         }
 
         @Override

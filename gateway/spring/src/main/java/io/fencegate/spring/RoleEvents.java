@@ -10,6 +10,8 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 
 /** Repeats leader events as Spring Integration's, which start and stop the endpoints whose role is the election's name. */
 final class RoleEvents {
+    private static final System.Logger LOGGER = System.getLogger("io.fencegate.spring");
+
     private final ApplicationEventPublisher events;
 
     RoleEvents(final ApplicationEventPublisher events) {
@@ -28,7 +30,13 @@ final class RoleEvents {
     @Order(Ordered.HIGHEST_PRECEDENCE)
     void revoked(final LeaderRevokedEvent event) {
         final FencegateLeader leader = event.leader();
-        events.publishEvent(new OnRevokedEvent(leader, new Role(leader), leader.name()));
+        try {
+            events.publishEvent(new OnRevokedEvent(leader, new Role(leader), leader.name()));
+        } catch (final RuntimeException failure) {
+            // It would keep the event from the application's listeners, which come later.
+            LOGGER.log(
+                    System.Logger.Level.WARNING, "A listener of OnRevokedEvent failed: role=" + leader.name(), failure);
+        }
     }
 
     private record Role(FencegateLeader leader) implements Context {
