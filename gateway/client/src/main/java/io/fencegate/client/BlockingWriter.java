@@ -67,6 +67,15 @@ final class BlockingWriter {
         }
     }
 
+    /** Opens again, so that the gateway's refusal stops a fenced writer. After a timeout, a later poll does that. */
+    void awaitFenced() {
+        writer.askAgain();
+        timer.begin(callTimeoutNs);
+        while (writer.life().state() == WriterState.RESUMING && !timer.isOver()) {
+            timer.idle(poll());
+        }
+    }
+
     Opened reopen() {
         final StopReason reason = writer.life().stopReason();
         if (reason != null && !reason.mayReopen()) {

@@ -15,6 +15,7 @@ import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.util.Iterator;
@@ -41,7 +42,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * thread-safe: use it on its client's thread.
  */
 public final class FencedWriter implements AutoCloseable {
-    /** Offer result: the retransmit buffer is full or a blocking write is in progress. Poll, then retry. */
+    /** Offer result: the retransmit buffer is full, a blocking write is in progress, or a refusal has not been reported
+     * yet. Call {@link #poll}, then retry. */
     public static final long BACK_PRESSURED = OfferCode.BACK_PRESSURED;
 
     /** Offer result: this writer or its client is closed. */
@@ -102,9 +104,7 @@ public final class FencedWriter implements AutoCloseable {
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isOutermost = thread.enter();
         try {
-            return blocking.isWriting()
-                    ? BACK_PRESSURED
-                    : writer.offer(gateway.portForOffer(writer), buffer, offset, length);
+            return mustWait() ? BACK_PRESSURED : writer.offer(gateway.portForOffer(writer), buffer, offset, length);
         } finally {
             thread.exit(isOutermost);
         }
@@ -184,8 +184,14 @@ public final class FencedWriter implements AutoCloseable {
         }
     }
 
+    /** A write must not overtake a refused one of which its caller does not know yet. */
+    private boolean mustWait() {
+        return blocking.isWriting()
+                || window.hasUnreportedGap() && writer.life().isActive();
+    }
+
     private long offerRequest(final Request request) {
-        final long result = blocking.isWriting() ? BACK_PRESSURED : writer.offer(gateway.portForOffer(writer), request);
+        final long result = mustWait() ? BACK_PRESSURED : writer.offer(gateway.portForOffer(writer), request);
         if (result < 0 && request instanceof Batch batch) {
             batches.recycle(batch);
         }
@@ -419,7 +425,7 @@ public final class FencedWriter implements AutoCloseable {
     public long offerDeletion() {
         final boolean isOutermost = thread.enter();
         try {
-            return blocking.isWriting() ? BACK_PRESSURED : writer.offerDeletion(gateway.portForOffer(writer));
+            return mustWait() ? BACK_PRESSURED : writer.offerDeletion(gateway.portForOffer(writer));
         } finally {
             thread.exit(isOutermost);
         }
@@ -475,7 +481,7 @@ public final class FencedWriter implements AutoCloseable {
 
     /**
      * Reads the resource's last accepted record, whichever holder wrote it. The read blocks and is linearizable with
-     * writes.
+     * writes. If a successor wrote it, this writer stops as {@link StopReason#FENCED}.
      *
      * @return the record
      * @throws io.fencegate.client.error.RefusedException with {@code NO_RECORD} or {@code TRIMMED} if there is no
@@ -487,7 +493,11 @@ public final class FencedWriter implements AutoCloseable {
         checkNotClosed();
         thread.enterAlone();
         try {
-            return new PendingRead(gateway, resource()).await();
+            final LastRecord last = new PendingRead(gateway, resource()).await();
+            if (last.token() > grant.token()) {
+                blocking.awaitFenced();
+            }
+            return last;
         } finally {
             thread.exit(true);
         }
@@ -601,15 +611,25 @@ public final class FencedWriter implements AutoCloseable {
 
     /**
      * Closes this writer without releasing the lease. Writes in flight may still be accepted, but their outcomes are
-     * not reported.
+     * not reported, so it logs a warning if {@link #pending()} is not 0.
      */
     @Override
     public void close() {
+        final int unreported;
         final boolean isOutermost = thread.enter();
         try {
+            unreported = isClosed() ? 0 : window.size();
             gateway.close(writer, false);
         } finally {
             thread.exit(isOutermost);
+        }
+        if (unreported > 0) {
+            System.getLogger("io.fencegate.client")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "A writer was closed with writes that may not be stored: resource="
+                                    + NameText.printable(resource()) + " pending=" + unreported
+                                    + ". Poll it until pending() is 0 before you close it.");
         }
     }
 }

@@ -261,17 +261,19 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Reads the last accepted record, after this holder's earlier writes. It may be a previous holder's. Reads
-     * are not fenced: until this holder learns that it lost the lock, it may also be a successor's.
+     * Reads the last accepted record, after this holder's earlier writes. It may be a previous holder's, but is never
+     * a successor's.
      *
      * @return the record, or empty if none was ever written
-     * @throws LockLostException if the lock is lost
+     * @throws LockLostException if the lock is lost, or the read shows that a successor has written
      * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
      */
     public Optional<LastRecord> read() {
         tenure.checkHeld();
         writes().awaitSettled();
-        return queries.read(name());
+        final Optional<LastRecord> last = queries.read(name());
+        tenure.checkRead(last.orElse(null));
+        return last;
     }
 
     /**

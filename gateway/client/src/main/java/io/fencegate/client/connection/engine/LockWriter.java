@@ -191,6 +191,32 @@ public final class LockWriter implements Polled {
         }
     }
 
+    /**
+     * Checks a read that found no record. A successor's deletion shows no token, so if this writer knows of a record, it
+     * opens again to see whether it is fenced.
+     */
+    void checkEmpty() {
+        loop.update(() -> {
+            if (session.offsetNext() > 0) {
+                session.askAgain();
+            }
+        });
+        final long startNs = System.nanoTime();
+        while (loop.locked(this, LockWriter::isReopening)) {
+            checkTime(startNs);
+            pause(startNs);
+        }
+    }
+
+    private boolean isReopening() {
+        if (session.offsetNext() <= 0) {
+            return false;
+        }
+        poll();
+        tenure.checkHeld();
+        return session.life().state() != WriterState.OPEN;
+    }
+
     /** Returns null while an open may still bring offsets. */
     private <T> T queryOffsets(final Function<WriterSession, T> query) {
         poll();

@@ -1,8 +1,10 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.client.LastRecord;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Token;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -227,6 +229,13 @@ public abstract class Tenure {
         }
     }
 
+    /** Throws the unseen failure of a lock that this thread has acquired, and has lost without unlocking it. */
+    void throwUnseenFailureOfOwn() {
+        if (waiter.caller == Thread.currentThread() && holds.count() > 0 && loop.locked(this::isLost)) {
+            throwUnseenFailure();
+        }
+    }
+
     private void throwUnseenFailure() {
         final LockWriter current = writes;
         if (lossReason != null && current != null && loop.locked(current, LockWriter::hasUnhandled)) {
@@ -423,6 +432,26 @@ public abstract class Tenure {
 
     boolean isWriting() {
         return writes != null && writes.hasPending();
+    }
+
+    /**
+     * Ends the tenure if a response about its name shows a higher token, which only a successor can have. A response to a
+     * request from before the grant proves nothing: it may come from a server that has been rebuilt since.
+     */
+    void onTokenSeen(final long token, final long requestedNs) {
+        if (holds.count() > 0 && token > grant.token() && requestedNs - openedNs >= 0) {
+            lose("a successor has the higher token " + Token.describe(token), null);
+        }
+    }
+
+    /** Throws if the result of this holder's read may be a successor's doing. {@code last} is null if it was empty. */
+    public void checkRead(final LastRecord last) {
+        if (last == null) {
+            writes().checkEmpty();
+        } else if (last.token() > grant.token()) {
+            loop.update(() -> onTokenSeen(last.token(), openedNs));
+            checkHeld();
+        }
     }
 
     /** Like {@link #dispose()}, it resumes where a full heap interrupted an earlier call. */

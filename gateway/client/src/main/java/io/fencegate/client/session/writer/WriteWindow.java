@@ -58,6 +58,9 @@ public final class WriteWindow {
     private long abandonedFirst;
     private long abandonedEnd;
 
+    /** The position after the last write whose refusal left a gap. */
+    private long gapEnd;
+
     /**
      * Creates an empty window. Both limits are rounded up to a power of two.
      *
@@ -112,6 +115,11 @@ public final class WriteWindow {
     /** {@return whether the oldest write has an outcome} */
     public boolean hasAnswer() {
         return head < settled;
+    }
+
+    /** {@return whether a write was refused and has not been removed} A new write would take its sequence. */
+    public boolean hasUnreportedGap() {
+        return head < gapEnd;
     }
 
     /** Copies a write and computes its checksum. Returns false if there is no room for the payload. */
@@ -256,6 +264,7 @@ public final class WriteWindow {
     void refuseAll(final Verdict refusal, final long sequenceExpected) {
         final long refused = unsettledSequence();
         settle(WriteOutcome.REFUSED, refusal, 0, 0, sequenceExpected);
+        gapEnd = settled;
         while (unsettled() > 0) {
             settle(WriteOutcome.REFUSED, Verdict.SEQUENCE_GAP, 0, 0, refused);
         }
