@@ -11,6 +11,7 @@ import io.fencegate.client.takeover.LogWriter;
 import io.fencegate.client.takeover.RecordFeed;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * The polling client's form of {@code ReplicatedLog}, with its guarantees and exceptions: a {@link LogState} that is
@@ -33,8 +34,8 @@ public final class PolledLog implements AutoCloseable {
     }
 
     /**
-     * As a standby, applies the records that have arrived. It blocks only to load a snapshot, and polls the client
-     * meanwhile. If an outage interrupts that, the state is incomplete while {@link #nextOffset()} throws.
+     * As a standby, applies the records that have arrived. It blocks only to find and load a snapshot, and polls the
+     * client meanwhile. If an outage interrupts that, the state is incomplete while {@link #nextOffset()} throws.
      *
      * @return the work count; 0 if idle
      */
@@ -48,7 +49,8 @@ public final class PolledLog implements AutoCloseable {
     }
 
     /**
-     * Marks the resource as kept, and blocks until the state reflects every record of the earlier holders.
+     * Marks the resource as kept, and blocks until the state reflects every record of the earlier holders. Call
+     * {@link #catchUp()} before you acquire the lease, so that a standby that is behind does not keep it from others.
      *
      * @param opened a writer that was just opened, and that the caller uses for nothing else until {@link #stepDown()}
      * @throws IllegalArgumentException if it is a writer of another resource, or has written since its last open
@@ -63,7 +65,7 @@ public final class PolledLog implements AutoCloseable {
                     "The writer has written since it was opened: resource=" + resource + ". Call reopen() first.");
         }
         final Writer next = new Writer(opened);
-        replica.takeOver(next);
+        replica.takeOver(next, () -> {});
         writer = next;
     }
 
@@ -122,6 +124,16 @@ public final class PolledLog implements AutoCloseable {
         return replica.nextOffset();
     }
 
+    /**
+     * Returns the snapshot that the state was last loaded from. If that state is wrong, pass the offset to {@link
+     * LogState#withoutSnapshot}.
+     *
+     * @return the snapshot's offset, or empty if the state was built from records alone
+     */
+    public OptionalLong loadedSnapshot() {
+        return replica.loadedSnapshot();
+    }
+
     /** Stops following. It does not close the writer. */
     @Override
     public void close() {
@@ -166,6 +178,11 @@ public final class PolledLog implements AutoCloseable {
         @Override
         public long offsetFirst() {
             return request.cursor().offsetFirst();
+        }
+
+        @Override
+        public long offsetNext() {
+            return request.cursor().offsetNext();
         }
 
         @Override

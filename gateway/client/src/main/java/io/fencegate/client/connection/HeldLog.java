@@ -138,7 +138,7 @@ public final class HeldLog implements AutoCloseable {
     }
 
     void release() {
-        lock.close();
+        lock.release();
     }
 
     LogWriter writer() {

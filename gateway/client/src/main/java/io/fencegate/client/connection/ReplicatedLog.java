@@ -12,11 +12,13 @@ import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,6 +44,9 @@ import org.agrona.LangUtil;
  * <p>Thread-safe.
  */
 public final class ReplicatedLog implements AutoCloseable {
+    /** How long a take-over may catch up while it has the lock. It doubles with each attempt of one call. */
+    private static final long CATCH_UP_LIMIT_NS = TimeUnit.SECONDS.toNanos(2);
+
     /** Guards the replica and the state. Fair, so that a standby that is catching up lets other calls in. */
     private final ReentrantLock stateLock = new ReentrantLock(true);
 
@@ -54,6 +59,9 @@ public final class ReplicatedLog implements AutoCloseable {
 
     /** The latest tenure, until its lock is released. */
     private HeldLog held;
+
+    /** Whether a take-over was too slow or met an outage, so that the next must catch up before it queues. */
+    private volatile boolean isBehind;
 
     ReplicatedLog(final FencedMutex mutex, final SharedReads reads, final LogState state) {
         this.mutex = mutex;
@@ -91,6 +99,9 @@ public final class ReplicatedLog implements AutoCloseable {
      * lacks. The state then reflects every record that any earlier holder has had acknowledged, or ever will. A resource
      * without records is empty. After an exception the lock is not held.
      *
+     * <p>If applying them takes more than 2 s, it releases the lock for a standby that is ready, catches up without it,
+     * and waits for it again. After a {@link NotReachableException}, the next call also catches up first.
+     *
      * @return the tenure, which the caller closes
      * @throws InterruptedException if the thread is interrupted
      * @throws NotReachableException if the gateway does not respond in time; the call may be repeated
@@ -110,31 +121,76 @@ public final class ReplicatedLog implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted
      */
     public Optional<HeldLog> tryTakeOver(final Duration wait) throws InterruptedException {
-        return takeOverWith(() -> mutex.tryAcquireAsync(wait), Function.identity());
+        final long waitNs = Math.max(0, TimeUnit.NANOSECONDS.convert(wait));
+        final long startNs = System.nanoTime();
+        return takeOverWith(
+                () -> mutex.tryAcquireAsync(Duration.ofNanos(Math.max(0, waitNs - (System.nanoTime() - startNs)))),
+                Function.identity());
     }
 
     private <T> Optional<HeldLog> takeOverWith(
             final Supplier<CompletableFuture<T>> start, final Function<T, Optional<HeldLock>> lockOf)
             throws InterruptedException {
-        checkNotEnded();
-        final Optional<HeldLock> lock = await(start.get(), lockOf);
-        if (lock.isEmpty()) {
-            return Optional.empty();
-        }
         try {
-            final HeldLog next = new HeldLog(this, replica, lock.get());
+            for (long limitNs = CATCH_UP_LIMIT_NS; ; limitNs *= 2) {
+                checkNotEnded();
+                if (isBehind) {
+                    updateInterruptibly(this::catchUpBeforeQueueing);
+                }
+                final Optional<HeldLock> lock = await(start.get(), lockOf);
+                if (lock.isEmpty()) {
+                    return Optional.empty();
+                }
+                final HeldLog next = tryHold(lock.get(), limitNs);
+                if (next != null) {
+                    return Optional.of(next);
+                }
+                isBehind = true;
+            }
+        } catch (final NotReachableException unreachable) {
+            isBehind = true;
+            throw unreachable;
+        }
+    }
+
+    private void catchUpBeforeQueueing() {
+        try {
+            replica.catchUp();
+            isBehind = false;
+        } catch (final NotReachableException unreachable) {
+            // Only a live holder outpaces a standby, and the snapshots end with its tenure.
+            if (!replica.wasOutpaced()) {
+                throw unreachable;
+            }
+        }
+    }
+
+    /** Returns null if it has released the lock, because the state was not complete in time. */
+    private HeldLog tryHold(final HeldLock lock, final long limitNs) throws InterruptedException {
+        final CatchUpDeadline deadline = new CatchUpDeadline();
+        try {
+            deadline.start(lock, limitNs);
+            final HeldLog next = new HeldLog(this, replica, lock);
             // A full heap ends tenures, and must not keep the log from following again.
             final Runnable close = next::close;
-            lock.get().tenure().onEnded(() -> Heap.retry(close));
+            lock.tenure().onEnded(() -> Heap.retry(close));
             updateInterruptibly(() -> {
-                replica.takeOver(next.writer());
+                replica.takeOver(next.writer(), deadline::cancel);
                 held = next;
             });
-            return Optional.of(next);
+            return next;
         } catch (final InterruptedException | RuntimeException | Error failure) {
-            lock.get().close();
+            final boolean isLate = !deadline.tryCancel();
+            lock.release();
+            if (isLate && failure instanceof RuntimeException && !isOutage(failure)) {
+                return null;
+            }
             throw failure;
         }
+    }
+
+    private boolean isOutage(final Throwable failure) {
+        return failure instanceof NotReachableException && !locked(replica::wasOutpaced);
     }
 
     /** The wait also ends when the log does. */
@@ -203,6 +259,16 @@ public final class ReplicatedLog implements AutoCloseable {
     /** {@return the offset after the last record that the state reflects} It throws what {@link #query} throws. */
     public long nextOffset() {
         return query(replica::nextOffset);
+    }
+
+    /**
+     * Returns the snapshot that the state was last loaded from. If that state is wrong, pass the offset to {@link
+     * LogState#withoutSnapshot}.
+     *
+     * @return the snapshot's offset, or empty if the state was built from records alone
+     */
+    public OptionalLong loadedSnapshot() {
+        return locked(replica::loadedSnapshot);
     }
 
     /** {@return the name of the resource and of its lock} */

@@ -14,17 +14,43 @@ public final class StateFailedException extends FencegateException {
      * Creates the exception.
      *
      * @param resource the resource name
-     * @param offset of the record, or of the snapshot's first chunk
+     * @param offset of the record
      * @param cause what the state threw
      */
     public StateFailedException(final String resource, final long offset, final Throwable cause) {
-        super(
+        this(
                 new Explanation(
-                        "The log's state failed on a stored record or snapshot",
-                        "Change its apply or load method to accept that data, and open the log again with an empty state."),
-                "resource=" + resource + " offset=" + offset + " cause=" + cause,
+                        "The log's state failed on a stored record",
+                        "Change its apply method to accept that record, and open the log again with an empty state."),
+                resource,
+                offset,
                 cause);
+    }
+
+    private StateFailedException(
+            final Explanation explanation, final String resource, final long offset, final Throwable cause) {
+        super(explanation, "resource=" + resource + " offset=" + offset + " cause=" + cause, cause);
         this.offset = offset;
+    }
+
+    /**
+     * Creates the exception for a failure of {@code load}.
+     *
+     * @param resource the resource name
+     * @param offset of the snapshot's first chunk
+     * @param cause what the state threw
+     * @return the exception
+     */
+    public static StateFailedException ofSnapshot(final String resource, final long offset, final Throwable cause) {
+        return new StateFailedException(
+                new Explanation(
+                        "The log's state failed to load a snapshot",
+                        "If load is at fault, fix it. If save is, stop the holder before its next snapshot trims the"
+                                + " history, fix save, and open the log with state.withoutSnapshot(" + offset
+                                + ") to start from the previous snapshot and the records since."),
+                resource,
+                offset,
+                cause);
     }
 
     /** {@return the offset of the record, or of the snapshot's first chunk} */

@@ -41,6 +41,54 @@ public interface LogState {
     void load(DataInputStream in) throws IOException;
 
     /**
+     * Decides whether a stored snapshot may be used. {@link #withoutSnapshot} describes what happens if not.
+     *
+     * @param offset the snapshot's offset
+     * @return true, unless that snapshot is known to be faulty
+     */
+    default boolean acceptsSnapshot(final long offset) {
+        return true;
+    }
+
+    /**
+     * Recovers from a snapshot that a faulty {@link #save} has written. A log with the returned state starts from the
+     * previous snapshot, or from offset 0, and applies the records since. When it takes over, it stores a new snapshot
+     * at once and trims nothing. It never trims at the faulty one. If the earlier history is gone, it stops with a
+     * {@link io.fencegate.client.error.HistoryTrimmedException}.
+     *
+     * @param faulty the snapshot's offset, from a {@link io.fencegate.client.error.StateFailedException} or from the
+     *     log's {@code loadedSnapshot()}
+     * @return this state, for a log that ignores that snapshot
+     */
+    default LogState withoutSnapshot(final long faulty) {
+        return new ForwardingState(this) {
+            @Override
+            public boolean acceptsSnapshot(final long offset) {
+                return offset != faulty && super.acceptsSnapshot(offset);
+            }
+        };
+    }
+
+    /**
+     * Keeps a faulty snapshot from being stored. The returned state's {@link #save} buffers the snapshot in memory, and
+     * throws unless it passes a check, so nothing is written or trimmed.
+     *
+     * <pre>{@code
+     * stateOf(balances).verifiedBy(snapshot -> {
+     *     var copy = new TreeMap<String, Long>();
+     *     stateOf(copy).load(snapshot);
+     *     return copy.equals(balances);
+     * })
+     * }</pre>
+     *
+     * @param check runs inside {@code save}, so it may read the state
+     * @return this state, with the check
+     */
+    default LogState verifiedBy(final SnapshotCheck check) {
+        return new VerifiedState(this, check);
+    }
+
+    /**
      * Creates a state whose records are text, and whose snapshot consists of such records.
      *
      * @param apply applies a record, decoded as UTF-8

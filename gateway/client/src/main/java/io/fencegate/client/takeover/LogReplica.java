@@ -16,13 +16,13 @@ import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.codecs.FetchModes;
 import io.fencegate.codecs.RecordFlags;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Verdict;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
@@ -37,15 +37,21 @@ public final class LogReplica {
     /** The position while records are applied, so that an error in the middle leaves no state that passes for whole. */
     private static final LogPosition INCOMPLETE = LogPosition.at(FetchModes.OFFSET_FIRST);
 
-    /** A call gives up after starting this many loads, because a holder may take snapshots faster than they load. */
-    static final int LOADS_MAX = 8;
-
     /** As the limit of a trim: everything before the new snapshot. */
     private static final long ALL = Long.MAX_VALUE;
+
+    /** The result of taking records from a feed. */
+    private enum Step {
+        NO_RECORDS,
+        APPLIED,
+        /** The replica has looked for a snapshot, and needs a new feed from its position. */
+        FEED_OUTDATED
+    }
 
     private final String resource;
     private final LogState state;
     private final LogSource source;
+    private final SnapshotLoader loader;
     private final SnapshotTracker snapshots = new SnapshotTracker();
 
     /** Has a negative offset while the state is incomplete, so that a snapshot must replace it. */
@@ -57,6 +63,14 @@ public final class LogReplica {
     /** The offset after that snapshot. */
     private long snapshotEnd;
 
+    private long snapshotLoaded = SnapshotTracker.NONE;
+
+    /** Where the resource ended when the first records came; a snapshot before that is loaded. Negative until then. */
+    private long offsetAtStart = -1;
+
+    /** Whether the state has rejected a snapshot, which the next take-over has to supersede. */
+    private boolean isRepairDue;
+
     /** The highest offset before which this tenure has trimmed. */
     private long offsetTrimmed;
 
@@ -67,17 +81,13 @@ public final class LogReplica {
     private LogWriter writer;
     private RuntimeException failure;
     private boolean isInState;
-    private int loadsInCall;
-
-    /** Whether a call has given up after {@link #LOADS_MAX} loads, and none has succeeded since. */
-    private boolean isOutpaced;
-
     private volatile boolean isCancelled;
 
     public LogReplica(final String resource, final LogState state, final LogSource source) {
         this.resource = resource;
         this.state = state;
         this.source = source;
+        loader = new SnapshotLoader(resource, state, source, this::take);
     }
 
     /** Follows from the current position, unless there is a writer or the replica has stopped. */
@@ -103,19 +113,21 @@ public final class LogReplica {
     }
 
     /**
-     * Applies what a standby has received, and returns the work count. It blocks only while it loads a snapshot. After
-     * an error such as a full heap, the next call follows again from what was applied.
+     * Applies what a standby has received, and returns the work count. It blocks only to find and load a snapshot.
+     * After an error such as a full heap, the next call follows again from what was applied.
      */
     public int poll() {
         checkUsable();
         follow();
         try {
-            final RecordQueue records = following == null ? null : following.poll();
-            if (records == null) {
+            loader.beginCall();
+            final Step step = following == null ? Step.NO_RECORDS : advance(following, false);
+            if (step == Step.NO_RECORDS) {
                 return 0;
             }
-            loadsInCall = 0;
-            applyAll(records, following);
+            if (step == Step.FEED_OUTDATED) {
+                restartFollowing();
+            }
         } catch (final NotReachableException duringLoad) {
             restartFollowing();
         } catch (final FencegateException fatal) {
@@ -132,12 +144,19 @@ public final class LogReplica {
     public long catchUp() {
         checkUsable();
         final LogPosition before = position;
-        loadsInCall = 0;
-        try (RecordFeed feed = start(position, false)) {
-            for (RecordQueue records = take(feed); records != null; records = take(feed)) {
-                applyAll(records, feed);
+        loader.beginCall();
+        try {
+            while (true) {
+                try (RecordFeed feed = start(position, false)) {
+                    Step step;
+                    do {
+                        step = advance(feed, true);
+                    } while (step == Step.APPLIED);
+                    if (step == Step.NO_RECORDS) {
+                        return feed.offsetFirst();
+                    }
+                }
             }
-            return feed.offsetFirst();
         } catch (final NotReachableException unreachable) {
             throw unreachable;
         } catch (final FencegateException fatal) {
@@ -155,26 +174,53 @@ public final class LogReplica {
         return feed.take();
     }
 
-    private void applyAll(final RecordQueue first, final RecordFeed feed) {
-        RecordQueue records = first;
+    private Step advance(final RecordFeed feed, final boolean waits) {
+        final RecordQueue records;
+        try {
+            records = waits ? take(feed) : feed.poll();
+        } catch (final HistoryTrimmedException noSnapshotAtFirst) {
+            return loadNewest(noSnapshotAtFirst.firstOffset(), position, true);
+        }
+        if (records == null) {
+            return Step.NO_RECORDS;
+        }
+        if (offsetAtStart < 0) {
+            offsetAtStart = feed.offsetNext();
+        }
         position = INCOMPLETE;
         while (records.next()) {
             if (records.has(RecordQueue.LOAD)) {
-                records = load(records, feed);
-            } else if (records.has(RecordFlags.CHUNK)) {
-                onSnapshot(snapshots.onRecord(records), records.offset() + 1);
-            } else {
+                position = SnapshotLoader.at(FetchModes.OFFSET_FIRST, records.positionAfter());
+                return loadNewest(records.offset(), position, true);
+            } else if (!records.has(RecordFlags.CHUNK)) {
                 apply(LogRecords.copyOf(records, 0));
+            } else {
+                onChunk(records);
+                if (records.offset() < offsetAtStart && records.isLastOfBatch()) {
+                    position = records.positionAfter();
+                    return loadNewest(records.offset(), position, false);
+                }
             }
         }
         position = records.positionAfter();
+        return Step.APPLIED;
+    }
+
+    /** After a faulty snapshot, the later ones of other holders may be as faulty. */
+    private void onChunk(final RecordQueue chunk) {
+        final long completed = snapshots.onRecord(chunk);
+        if (completed != SnapshotTracker.NONE) {
+            isRepairDue |= !state.acceptsSnapshot(completed);
+            if (!isRepairDue) {
+                onSnapshot(completed, chunk.offset() + 1);
+            }
+        }
     }
 
     private void onSnapshot(final long offset, final long end) {
-        if (offset != SnapshotTracker.NONE) {
-            snapshotNewest = offset;
-            snapshotEnd = end;
-        }
+        snapshotNewest = offset;
+        snapshotEnd = end;
+        isRepairDue = false;
     }
 
     private void apply(final LogRecord record) {
@@ -188,59 +234,41 @@ public final class LogReplica {
         }
     }
 
-    /** Returns the queue at the last chunk of the snapshot that was loaded, which is a newer one after another trim. */
-    private RecordQueue load(final RecordQueue first, final RecordFeed feed) {
-        final LogPosition known = first.positionAfter();
-        position = new LogPosition(FetchModes.OFFSET_FIRST, known.incarnation(), 0, 0, known.gateway());
-        RecordQueue records = first;
-        SnapshotInput input;
-        long offset;
-        do {
-            countLoad();
-            offset = records.offset();
-            input = new SnapshotInput(records, () -> take(feed));
-            isInState = true;
-            try {
-                state.load(new DataInputStream(input));
-            } catch (final Throwable thrown) {
-                if (!input.isBroken()) {
-                    throw stop(new StateFailedException(resource, offset, thrown));
-                }
-            } finally {
-                isInState = false;
+    /** A snapshot is required if records before {@code from} are missing. Otherwise the state may do without. */
+    private Step loadNewest(final long from, final LogPosition known, final boolean isRequired) {
+        final SnapshotLoader.Loaded loaded = loader.loadNewest(from, known, (offset, input) -> {
+            position = SnapshotLoader.at(FetchModes.OFFSET_FIRST, known);
+            load(offset, input);
+        });
+        offsetAtStart = 0;
+        if (loaded != null) {
+            position = loaded.end();
+            snapshotLoaded = loaded.offset();
+            onSnapshot(loaded.offset(), position.offset());
+        } else if (isRequired || position.offset() < 0) {
+            throw new HistoryTrimmedException(resource, from, true);
+        }
+        return Step.FEED_OUTDATED;
+    }
+
+    private void load(final long offset, final SnapshotInput input) {
+        isInState = true;
+        try {
+            state.load(new DataInputStream(input));
+        } catch (final Throwable thrown) {
+            if (!input.isBroken()) {
+                throw stop(StateFailedException.ofSnapshot(resource, offset, thrown));
             }
-            records = input.finish();
-        } while (input.isBroken());
-        isOutpaced = false;
-        onSnapshot(offset, records.offset() + 1);
-        return records;
-    }
-
-    private void countLoad() {
-        if (++loadsInCall <= LOADS_MAX) {
-            return;
+        } finally {
+            isInState = false;
         }
-        final NotReachableException outpaced = outpaced();
-        if (!isOutpaced) {
-            isOutpaced = true;
-            System.getLogger("io.fencegate.client").log(System.Logger.Level.WARNING, outpaced.getMessage());
-        }
-        throw outpaced;
-    }
-
-    private NotReachableException outpaced() {
-        return new NotReachableException(
-                "The holder takes snapshots faster than this standby loads them: resource="
-                        + NameText.printable(resource)
-                        + ". The standby keeps trying, and can still take over. Take snapshots less often.",
-                null);
     }
 
     /**
      * Becomes the holder with a writer that has raised the fence and has written nothing. After an exception it is not
-     * the holder.
+     * the holder. {@code onCaughtUp} runs once the state is complete, and may throw.
      */
-    public void takeOver(final LogWriter next) {
+    public void takeOver(final LogWriter next, final Runnable onCaughtUp) {
         checkUsable();
         stopFollowing();
         writer = next;
@@ -252,15 +280,19 @@ public final class LogReplica {
             next.trim(0);
             final ResourceTail tail = next.tail();
             final long offsetFirst = catchUp();
+            onCaughtUp.run();
             checkEndsAt(tail, next);
             position = new LogPosition(
                     tail.offsetNext(),
                     position.incarnation(),
                     tail.lastGeneration(),
                     tail.lastPosition(),
-                    tail.gateway());
+                    tail.gateway(),
+                    position.fingerprint());
             if (offsetFirst > 0 && !isRecoverable()) {
                 store(next, true, ALL);
+            } else if (isRepairDue) {
+                store(next, true, 0);
             }
             hasTakenOver = true;
         } finally {
@@ -472,14 +504,22 @@ public final class LogReplica {
         return position.offset();
     }
 
+    /** Returns the offset of the snapshot that the state was last loaded from, if any. */
+    public OptionalLong loadedSnapshot() {
+        return snapshotLoaded == SnapshotTracker.NONE ? OptionalLong.empty() : OptionalLong.of(snapshotLoaded);
+    }
+
+    /** Returns whether the latest call has given up, because snapshots came faster than they loaded. */
+    public boolean wasOutpaced() {
+        return loader.wasCallOutpaced();
+    }
+
     /** Throws unless the state is whole, and may be read. */
     public void checkReadable() {
         checkUsable();
         follow();
         if (position.offset() < 0) {
-            throw isOutpaced
-                    ? outpaced()
-                    : NotReachableException.ofGateway("unreachable=gateway during=snapshot resource=" + resource, null);
+            throw loader.incomplete();
         }
     }
 

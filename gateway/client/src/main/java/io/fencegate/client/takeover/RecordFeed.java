@@ -17,6 +17,9 @@ public interface RecordFeed extends AutoCloseable {
     /** Returns the resource's first offset as of the last response. */
     long offsetFirst();
 
+    /** Returns the resource's next offset as of the last response. */
+    long offsetNext();
+
     @Override
     void close();
 }

@@ -1,5 +1,6 @@
 package io.fencegate.client.takeover;
 
+import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.codecs.RecordFlags;
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class SnapshotInput extends InputStream {
     private boolean isReplaced;
     private RuntimeException failure;
 
-    /** The queue is at the snapshot's first chunk. {@code more} waits for the records after the queue's. */
+    /** The queue is at the snapshot's first chunk. {@code more} returns the later records, or null at the end. */
     SnapshotInput(final RecordQueue records, final Supplier<RecordQueue> more) {
         this.records = records;
         this.more = more;
@@ -66,14 +67,14 @@ final class SnapshotInput extends InputStream {
 
     private void nextChunk() {
         try {
-            while (!records.next()) {
+            while (records != null && !records.next()) {
                 records = more.get();
             }
         } catch (final RuntimeException thrown) {
             failure = thrown;
             return;
         }
-        isReplaced = records.has(RecordFlags.CHUNK_FIRST);
+        isReplaced = records == null || !records.has(RecordFlags.CHUNK) || records.has(RecordFlags.CHUNK_FIRST);
         if (!isReplaced) {
             startChunk();
         }
@@ -86,9 +87,9 @@ final class SnapshotInput extends InputStream {
     /**
      * Skips what the state has not read, and throws the failure of the read, if any.
      *
-     * @return the queue, at this snapshot's last chunk or, if {@link #isBroken()}, at the first chunk of a newer one
+     * @return the position after the snapshot's last chunk, or null if that is missing
      */
-    RecordQueue finish() {
+    LogPosition finish() {
         while (!isLastChunk && !isBroken()) {
             nextChunk();
         }
@@ -96,6 +97,6 @@ final class SnapshotInput extends InputStream {
         if (failure != null) {
             throw failure;
         }
-        return records;
+        return isReplaced ? null : records.positionAfter();
     }
 }

@@ -24,7 +24,9 @@ import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +145,67 @@ class LogReplicaTest {
         assertTrue(standby.replica.isHeldBy(writer));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFaultySnapshotShowsAtOnceAndIsReplacedFromTheHistory(final boolean hasPrevious) {
+        final Writer faulty = holder.takeOver();
+        holder.append(faulty, "a");
+        final long previous = hasPrevious ? holder.replica.snapshot(faulty) : 0;
+        holder.append(faulty, "b");
+        holder.saved = entry -> "wrong";
+        final long offset = holder.replica.snapshot(faulty);
+        holder.append(faulty, "c");
+
+        standby.replica.catchUp();
+        assertEquals(List.of("wrong", "wrong", "c"), standby.entries);
+        assertEquals(OptionalLong.of(offset), standby.replica.loadedSnapshot());
+        final Node strict = new Node();
+        strict.onApply = entry -> assertEquals(1, entry.length());
+        final StateFailedException failure = assertThrows(StateFailedException.class, strict.replica::catchUp);
+        assertEquals(offset, failure.offset());
+        assertTrue(failure.getMessage().contains("withoutSnapshot(" + offset + ")"), failure.getMessage());
+
+        final Node recovered = new Node(state -> state.withoutSnapshot(offset));
+        final long repair = resource.records.size();
+        final Writer writer = recovered.takeOver();
+        assertEquals(List.of("a", "b", "c"), recovered.entries);
+        assertEquals(previous, resource.offsetFirst);
+
+        // A successor that knows nothing of the fault does not load it, and does not trim at it.
+        recovered.replica.stepDown(writer);
+        final Node later = new Node();
+        final Writer next = later.takeOver();
+        assertEquals(List.of("a", "b", "c"), later.entries);
+        later.append(next, "d");
+        later.replica.snapshot(next);
+        assertEquals(repair, resource.offsetFirst);
+    }
+
+    @Test
+    void aRecoveryWithoutTheEarlierHistoryFails() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a");
+        final long offset = holder.replica.snapshotAndTrim(writer);
+        final Node recovered = new Node(state -> state.withoutSnapshot(offset));
+        assertThrows(HistoryTrimmedException.class, recovered.replica::catchUp);
+        assertEquals(List.of(), recovered.entries);
+    }
+
+    @Test
+    void aNewStandbyNeedsNoSnapshotAtTheFirstOffset() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a");
+        holder.append(writer, "b");
+        holder.replica.snapshot(writer);
+        holder.append(writer, "c");
+        // As at a member whose retention had removed a record before the mark.
+        resource.offsetFirst = 1;
+        standby.replica.poll();
+        assertEquals(List.of("a", "b"), standby.entries);
+        standby.replica.catchUp();
+        assertEquals(List.of("a", "b", "c"), standby.entries);
+    }
+
     @Test
     void aLoadThatATrimOvertakesStartsAgain() {
         final Writer writer = holder.takeOver();
@@ -224,8 +287,8 @@ class LogReplicaTest {
         // Even if power loss has undone the trim, records must not be applied to half a snapshot.
         final long first = resource.offsetFirst;
         resource.offsetFirst = 0;
-        assertThrows(RefusedException.class, standby.replica::catchUp);
-        assertEquals(List.of("a"), standby.entries);
+        standby.replica.catchUp();
+        assertEquals(List.of("a", "b", "c"), standby.entries);
 
         resource.offsetFirst = first;
         final Node other = new Node();
@@ -273,7 +336,7 @@ class LogReplicaTest {
         final Writer writer = new Writer();
         resource.records.remove(1);
         resource.append("other");
-        assertThrows(HistoryChangedException.class, () -> holder.replica.takeOver(writer));
+        assertThrows(HistoryChangedException.class, () -> holder.replica.takeOver(writer, () -> {}));
         assertFalse(holder.replica.isHeldBy(writer));
         assertThrows(HistoryChangedException.class, holder.replica::checkReadable);
     }
@@ -338,12 +401,19 @@ class LogReplicaTest {
     private final class Node {
         private final List<String> entries = new ArrayList<>();
         private Consumer<String> onApply = entry -> {};
-        private final LogReplica replica = new LogReplica(
-                "r",
-                LogState.ofText(this::apply, entries::stream, entries::clear),
-                (request, isFollowing) -> new Feed(request));
+        private UnaryOperator<String> saved = UnaryOperator.identity();
+        private final LogReplica replica;
 
         Node() {
+            this(UnaryOperator.identity());
+        }
+
+        Node(final UnaryOperator<LogState> option) {
+            replica = new LogReplica(
+                    "r",
+                    option.apply(
+                            LogState.ofText(this::apply, () -> entries.stream().map(saved), entries::clear)),
+                    (request, isFollowing) -> new Feed(request));
             replica.follow();
         }
 
@@ -354,7 +424,7 @@ class LogReplicaTest {
 
         Writer takeOver() {
             final Writer writer = new Writer();
-            replica.takeOver(writer);
+            replica.takeOver(writer, () -> {});
             return writer;
         }
 
@@ -398,6 +468,11 @@ class LogReplicaTest {
         @Override
         public long offsetFirst() {
             return request.cursor().offsetFirst();
+        }
+
+        @Override
+        public long offsetNext() {
+            return request.cursor().offsetNext();
         }
 
         @Override
