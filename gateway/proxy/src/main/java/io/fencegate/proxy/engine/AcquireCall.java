@@ -183,7 +183,7 @@ final class AcquireCall extends Call<Acquired> {
 
     /** {@code isShort} is set if the renewal after a grant from the queue has failed. */
     private void onGranted(final boolean isShort) {
-        if (isShort || !isAwaited()) {
+        if (isShort || !isAwaited() || session.ids.retireIfRebuilt(id, lease.grant())) {
             cleanUp(ranOut(), true).release(lease.grant());
             return;
         }

@@ -48,7 +48,12 @@ final class ClientCaller implements Caller {
         } else if (waitMs < 0 || waitMs > LeaseLimits.WAIT_MAX_MS) {
             result.onFailure(Failures.of(new LeaseRefusedException(LeaseVerdict.WAIT_OUT_OF_RANGE, name, 0)));
         } else {
-            scope.track(new AcquireCall(scope, name, ttlMs, waitMs, result));
+            final Failure refusal = scope.session.outsideReleases.refusalOf(name);
+            if (refusal == null) {
+                scope.track(new AcquireCall(scope, name, ttlMs, waitMs, result));
+            } else {
+                result.onFailure(refusal);
+            }
         }
     }
 

@@ -1,16 +1,21 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseVerdict;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * Lends client IDs to the acquires of one principal. A holder that acquires again gets its own grant, so an acquire
@@ -19,6 +24,9 @@ import java.util.TreeSet;
  * <p>IDs are reused, because the sequencer tracks a limited number. One without leases is preferred: a renewal at
  * another proxy redirects its ID's grants there, and a waiter then learns of its grant only when it repeats the
  * acquire.
+ *
+ * <p>A healer of an earlier release acquires under its ticket's ID, any time after it has released that ticket. So an
+ * ID counts as holding a name until its lease is known to have expired, been revoked, or been released by a proxy.
  */
 final class ClientIds {
     /** From this many IDs on, one that holds other names is preferred to a new one. */
@@ -34,7 +42,9 @@ final class ClientIds {
     private final Deque<Id> free = new ArrayDeque<>();
     private final NavigableSet<Id> holding = new TreeSet<>(Comparator.comparingLong(id -> id.returnOrder));
     private final Map<String, LastLease> leases = new HashMap<>();
+    private final OutsideReleases outsideReleases;
     private final Runnable endSession;
+    private final BiConsumer<Id, Grant> askHowEnded;
     private long returns;
     private int count;
     private int retiredCount;
@@ -44,6 +54,7 @@ final class ClientIds {
         final long value;
         private final Set<String> names = new HashSet<>(2);
         private long returnOrder;
+        private long tokenLast;
         private boolean isRetired;
 
         private Id(final long value) {
@@ -52,10 +63,14 @@ final class ClientIds {
     }
 
     /** The newest lease of a name. Its grant shows that all earlier ones have ended. */
-    private record LastLease(Id holder, long token) {}
+    private record LastLease(Id holder, Grant grant) {}
 
-    ClientIds(final Runnable endSession) {
+    /** {@code askHowEnded} must lead to {@link #onEndKnown} or {@link #retire}. */
+    ClientIds(
+            final OutsideReleases outsideReleases, final Runnable endSession, final BiConsumer<Id, Grant> askHowEnded) {
+        this.outsideReleases = outsideReleases;
         this.endSession = endSession;
+        this.askHowEnded = askHowEnded;
     }
 
     /** Lends an ID until {@link #onGranted}, {@link #giveBack} or {@link #retire}. */
@@ -88,19 +103,36 @@ final class ClientIds {
         }
     }
 
+    /**
+     * Returns whether a grant may equal an earlier ticket, because a rebuilt sequencer has repeated an ID's tokens. All
+     * IDs that are not lent are then retired, and so is this one.
+     */
+    boolean retireIfRebuilt(final Id id, final Grant grant) {
+        if (grant.token() > id.tokenLast) {
+            return false;
+        }
+        final List<Id> all = new ArrayList<>(free);
+        all.addAll(holding);
+        all.add(id);
+        free.clear();
+        all.forEach(this::retire);
+        return true;
+    }
+
     /** Takes back an ID whose lease is reported to its caller. */
     void onGranted(final Id id, final Grant grant) {
         if (id.isRetired) {
             return;
         }
         final LastLease before = leases.get(grant.resource());
-        if (before != null && before.token() < grant.token()) {
-            forget(before.holder(), grant.resource());
+        if (before != null && before.grant().token() < grant.token()) {
+            askHowEnded.accept(before.holder(), before.grant());
         } else if (before != null) {
             // The grants were reported out of order, or the sequencer was rebuilt. Either lease may be the live one.
             retire(before.holder());
         }
-        leases.put(grant.resource(), new LastLease(id, grant.token()));
+        leases.put(grant.resource(), new LastLease(id, grant));
+        id.tokenLast = grant.token();
         id.names.add(grant.resource());
         giveBack(id);
         while (leases.size() > LEASES_MAX && !holding.isEmpty()) {
@@ -113,14 +145,30 @@ final class ClientIds {
      * count: another process may have healed it, and then holds the name under the same ID.
      */
     void onReleased(final Grant grant) {
-        final LastLease last = leases.get(grant.resource());
-        if (last != null && last.token() == grant.token() && last.holder().value == grant.clientId()) {
-            forget(last.holder(), grant.resource());
+        if (isIssued(grant)) {
+            forget(leases.remove(grant.resource()).holder(), grant.resource());
         }
     }
 
+    /** Returns whether a grant is the newest that was reported here for its name. */
+    boolean isIssued(final Grant grant) {
+        final LastLease last = leases.get(grant.resource());
+        return last != null && last.grant().token() == grant.token() && last.holder().value == grant.clientId();
+    }
+
+    /** Applies the sequencer's response to {@link ProxyRelease#askHowEnded}. */
+    void onEndKnown(final Id id, final String name, final LeaseVerdict verdict, final LeaseEnd end) {
+        if (verdict == LeaseVerdict.RELEASED || end == LeaseEnd.EXPIRED || end == LeaseEnd.REVOKED) {
+            forget(id, name);
+            return;
+        }
+        if (end == LeaseEnd.RELEASED && !id.isRetired) {
+            outsideReleases.add(name);
+        }
+        retire(id);
+    }
+
     private void forget(final Id id, final String name) {
-        leases.remove(name);
         id.names.remove(name);
         if (id.names.isEmpty() && holding.remove(id)) {
             free.push(id);
@@ -134,7 +182,7 @@ final class ClientIds {
         }
         id.isRetired = true;
         holding.remove(id);
-        id.names.forEach(leases::remove);
+        id.names.forEach(name -> leases.computeIfPresent(name, (same, last) -> last.holder() == id ? null : last));
         id.names.clear();
         if (++retiredCount == RETIRED_MAX) {
             count -= retiredCount;

@@ -1,7 +1,6 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
@@ -9,9 +8,10 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.proxy.backend.Result;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /**
- * One command to the sequencer.
+ * One command to the sequencer, or a few that follow each other.
  *
  * @param <T> what its response means
  */
@@ -20,6 +20,8 @@ final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
     private final String name;
     private final LongFunction<LeaseCommand> factory;
     private final Function<LeaseAnswer, T> decoder;
+
+    private UnaryOperator<LeaseCommand> followUp = last -> null;
 
     /** Null while it waits for room. */
     private LeaseCommand command;
@@ -39,6 +41,12 @@ final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
         this.decoder = decoder;
     }
 
+    /** {@code next} takes a command that has its response, and returns the one to send next, or null. */
+    CommandCall<T> followedBy(final UnaryOperator<LeaseCommand> next) {
+        followUp = next;
+        return this;
+    }
+
     CommandCall<T> start() {
         command = null;
         session.commands.add(this);
@@ -47,10 +55,13 @@ final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
     }
 
     void send() {
-        final LeaseEngine engine = session.sequencer.engine();
-        command = factory.apply(engine.requestIds().next());
+        send(factory.apply(session.sequencer.engine().requestIds().next()));
+    }
+
+    private void send(final LeaseCommand next) {
+        command = next;
         command.owner(this);
-        engine.start(command, System.nanoTime());
+        session.sequencer.engine().start(command, System.nanoTime());
     }
 
     @Override
@@ -68,6 +79,13 @@ final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
     private void onResponse(final LeaseAnswer response, final long nowNs) {
         if (response.verdict() == LeaseVerdict.REQUEST_TOO_OLD && nowNs < deadlineNs) {
             start();
+            return;
+        }
+        final LeaseCommand next = followUp.apply(command);
+        if (next != null) {
+            // It takes its predecessor's room in the window.
+            send(next);
+            wakeBy(deadlineNs);
             return;
         }
         final T value;

@@ -13,7 +13,7 @@ import io.fencegate.proxy.backend.Result;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/** Starts the calls that take one command each: renew, release and describe. */
+/** Starts the calls that only the sequencer serves: renew, release and describe. */
 final class LeaseCommands {
     private LeaseCommands() {}
 
@@ -32,12 +32,16 @@ final class LeaseCommands {
 
     static Call<Void> release(final Scope scope, final Grant grant, final Result<Void> result) {
         final Session session = scope.session;
-        final LongFunction<LeaseCommand> command = id -> LeaseCommand.release(id, grant);
+        final LongFunction<LeaseCommand> command = session.ids.isIssued(grant)
+                ? id -> LeaseCommand.release(id, grant)
+                : id -> ProxyRelease.precheck(id, grant);
         final Function<LeaseAnswer, Void> decoder = response -> {
             check(session, grant, response, LeaseVerdict.RELEASED);
             return null;
         };
-        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result).start();
+        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result)
+                .followedBy(last -> ProxyRelease.after(last, grant))
+                .start();
     }
 
     static Call<LeaseState> describe(final Scope scope, final String name, final Result<LeaseState> result) {

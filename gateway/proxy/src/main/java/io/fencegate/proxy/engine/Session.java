@@ -21,6 +21,7 @@ final class Session {
     final FencegateClient client;
     final SequencerLink sequencer;
     final ClientThread thread;
+    final OutsideReleases outsideReleases;
     final ClientIds ids;
     final SequencerCommands commands;
     final LeaseWriters writers;
@@ -42,7 +43,9 @@ final class Session {
         sequencer = client.leaseCalls().link();
         sequencer.engine().window(ACQUIRES_IN_FLIGHT_MAX);
         thread = client.gatewayLinks().get(0).thread();
-        ids = new ClientIds(this::endSequencerSession);
+        outsideReleases = new OutsideReleases(context::nowNs);
+        ids = new ClientIds(
+                outsideReleases, this::endSequencerSession, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
         commands = new SequencerCommands(sequencer.engine());
         writers = new LeaseWriters(this);
         lastRecords = new LastRecordReads(client);

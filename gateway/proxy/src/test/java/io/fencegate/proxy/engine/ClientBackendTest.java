@@ -27,8 +27,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,7 +148,7 @@ class ClientBackendTest {
     void sharesNoLeaseThatWasHealedElsewhere() {
         final Grant refused = Ticket.parse(here.lock(name));
         try (FencegateClient java = FencegateClient.connect(servers.clientConfig())) {
-            // As `fencegate write` does with a refused ticket. The new lease has the same client ID.
+            // As `fencegate write` does with a refused ticket.
             final FencedException fenced = new StaleTokenException(name, refused.token(), refused.token(), 0, 0);
             final Grant healed = java.healer().heal(refused, fenced).grant();
             assertEquals("LEASE_LOST", here.renew(Ticket.format(refused)).verdict());
@@ -155,6 +157,39 @@ class ClientBackendTest {
             assertNull(here.acquire(name, TTL_MS, 0).value());
             assertEquals(healed.token(), here.holder(name).value().token());
         }
+    }
+
+    @Test
+    void sharesNoLeaseWithAPausedHealerOfAnEarlierRelease() {
+        final Grant refused = Ticket.parse(here.lock(name));
+        try (FencegateClient healer =
+                FencegateClient.connect(servers.clientConfig().withClientId(refused.clientId()))) {
+            healer.release(refused);
+            for (int i = 0; i < 4; i++) {
+                final String ticket = here.lock(name);
+                assertThrows(DeniedException.class, () -> healer.acquire(name, Duration.ofMinutes(1), Duration.ZERO));
+                (i == 0 ? here : there).release(ticket).value();
+                here.lock(name + "/unrelated-" + i);
+            }
+            healer.acquire(name, Duration.ofMinutes(1), Duration.ZERO);
+            assertNull(here.acquire(name, TTL_MS, 0).value());
+        }
+    }
+
+    @Test
+    void usesFewClientIdsForLeasesThatExpireOrThatAnotherProxyReleases() {
+        final Set<Long> used = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+            final String ticket = here.lock(name);
+            used.add(Ticket.parse(ticket).clientId());
+            there.release(ticket).value();
+            assertEquals("LEASE_LOST", there.release(ticket).verdict());
+        }
+        for (int i = 0; i < 8; i++) {
+            final Acquired expiring = here.acquire(name, 250, TTL_MS).value();
+            used.add(Ticket.parse(expiring.ticket()).clientId());
+        }
+        assertTrue(used.size() <= 4, "ids=" + used.size());
     }
 
     @Test

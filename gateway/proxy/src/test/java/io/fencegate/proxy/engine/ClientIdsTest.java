@@ -3,26 +3,85 @@ package io.fencegate.proxy.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseVerdict;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The rules by which acquires get client IDs. */
 class ClientIdsTest {
     private int sessionsEnded;
-    private final ClientIds ids = new ClientIds(() -> sessionsEnded++);
+    private long nowNs;
+    private LeaseEnd end = LeaseEnd.EXPIRED;
+    private final Queue<Runnable> responses = new ArrayDeque<>();
+    private final OutsideReleases outsideReleases = new OutsideReleases(() -> nowNs);
+    private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
     private long token;
 
     private Grant grant(final String name) {
         final ClientIds.Id id = ids.take(name);
         final Grant grant = new Grant(name, ++token, id.value, 1000, 0);
         ids.onGranted(id, grant);
+        while (!responses.isEmpty()) {
+            responses.remove().run();
+        }
         return grant;
+    }
+
+    private void askHowEnded(final ClientIds.Id id, final Grant ended) {
+        responses.add(() -> ids.onEndKnown(id, ended.resource(), LeaseVerdict.LEASE_LOST, end));
+    }
+
+    @Test
+    void lendsNoIdWhoseLeaseAHealerMayHaveReleased() {
+        final Set<Long> used = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+            end = i % 2 == 0 ? LeaseEnd.RELEASED : LeaseEnd.UNKNOWN;
+            assertTrue(used.add(grant("a").clientId()));
+        }
+    }
+
+    @Test
+    void lendsNoIdForItsNameWhileTheEndOfItsLeaseIsUnknown() {
+        final Grant first = grant("a");
+        final ClientIds.Id second = ids.take("a");
+        ids.onGranted(second, new Grant("a", ++token, second.value, 1000, 0));
+        assertNotEquals(first.clientId(), ids.take("a").value);
+    }
+
+    @Test
+    void refusesForAWhileANameThatUsesUpTooManyIds() {
+        end = LeaseEnd.RELEASED;
+        for (int i = 0; i <= OutsideReleases.COUNT_MAX; i++) {
+            assertNull(outsideReleases.refusalOf("a"));
+            grant("a");
+        }
+        assertEquals("OVERLOADED", outsideReleases.refusalOf("a").verdict());
+        assertNull(outsideReleases.refusalOf("b"));
+        nowNs += OutsideReleases.WINDOW_NS;
+        assertNull(outsideReleases.refusalOf("a"));
+    }
+
+    @Test
+    void retiresItsIdsWhenARebuiltSequencerRepeatsATicket() {
+        final Grant other = grant("b");
+        final Grant released = grant("a");
+        ids.onReleased(released);
+        ids.onReleased(other);
+        final ClientIds.Id id = ids.take("b");
+        assertFalse(ids.retireIfRebuilt(id, new Grant("b", other.token() + 1, id.value, 1000, 0)));
+        assertTrue(ids.retireIfRebuilt(id, other));
+        ids.giveBack(id);
+        assertFalse(Set.of(other.clientId(), released.clientId()).contains(ids.take("a").value));
     }
 
     @Test
