@@ -11,6 +11,7 @@ import static io.fencegate.client.SequencerAnswers.granted;
 import static io.fencegate.client.SequencerAnswers.refused;
 import static io.fencegate.client.SequencerAnswers.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,7 +93,7 @@ class HealerTest {
     }
 
     @Test
-    void aHealShowsTheProofAndAcquiresForTheHolderOfTheTicket() {
+    void aHealShowsTheProofAndAcquiresUnderANewClientId() {
         sequencer.script.add(List.of(describedAsOwn(GRANT.token())));
         sequencer.script.add(List.of(floorRaised(65_536)));
         sequencer.script.add(List.of(released()));
@@ -100,7 +101,9 @@ class HealerTest {
 
         final Lease healed = client.healer().heal(GRANT, STALE);
 
-        assertEquals(new Grant("orders", TOKEN, GRANT.clientId(), 20_000, 1), healed.grant());
+        final long holder = healed.grant().clientId();
+        assertEquals(new Grant("orders", TOKEN, holder, 20_000, 1), healed.grant());
+        assertNotEquals(GRANT.clientId(), holder);
         assertEquals(20_000, healed.remainingMs());
         final List<UnsafeBuffer> commands = List.copyOf(sequencer.commands);
         assertEquals(
@@ -110,7 +113,9 @@ class HealerTest {
                         ReleaseDecoder.TEMPLATE_ID,
                         AcquireDecoder.TEMPLATE_ID),
                 commands.stream().map(HealerTest::templateId).toList());
-        commands.forEach(command -> assertEquals(GRANT.clientId(), SequencerAnswers.clientId(command)));
+        assertEquals(
+                List.of(GRANT.clientId(), GRANT.clientId(), GRANT.clientId(), holder),
+                commands.stream().map(SequencerAnswers::clientId).toList());
         final RaiseFloorDecoder raise = raiseFloor(commands.get(1));
         assertEquals(PROOF, raise.proof());
         assertEquals(FENCE, raise.token());

@@ -9,6 +9,7 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
+import java.security.SecureRandom;
 
 /**
  * Replaces a held lease whose token is too low for a gateway. This happens when a restored gateway was given a token
@@ -17,6 +18,9 @@ import io.fencegate.core.grant.Token;
  *
  * <p>A lease is healed only if the sequencer confirms that it is still held; otherwise it is reported as lost. Close
  * the old lease's {@link LeaseKeeper} first, and start a new one for the healed lease.
+ *
+ * <p>A client keeps its client ID when it heals a lease of its own. A ticket from elsewhere is healed under a new,
+ * random client ID, so that the process that acquired it never shares the new grant.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */
@@ -81,7 +85,10 @@ public final class Healer {
                             + refusal.getMessage());
         }
         final Fence fence = new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof());
-        return handles.add(new PendingHeal(handles, grant, fence));
+        // The ticket's owner can acquire again under its ID at any time, and would get the healed grant too.
+        final boolean isOwn = grant.clientId() == clientId && handles.hasAcquired();
+        final long holderId = isOwn ? clientId : new SecureRandom().nextLong() | 1;
+        return handles.add(new PendingHeal(handles, grant, holderId, fence));
     }
 
     /**

@@ -39,6 +39,7 @@ final class LeaseHandles implements AutoCloseable {
     private final ClientThread thread;
     private final Consumer<Grant> renewed;
     private Throwable thrown;
+    private boolean hasAcquired;
 
     LeaseHandles(
             final SequencerLink link,
@@ -143,8 +144,14 @@ final class LeaseHandles implements AutoCloseable {
         return add(new PendingRelease(this, grant));
     }
 
+    /** Whether the client has acquired under its client ID. Otherwise that ID may just be a ticket's. */
+    boolean hasAcquired() {
+        return hasAcquired;
+    }
+
     /** Notes that an acquire starts, and returns whether another caller may receive the same grant. */
     boolean onAcquire(final String resource) {
+        hasAcquired = true;
         abandoned.onAcquire(resource);
         boolean isShared = false;
         for (final LeaseTask handle : handles) {

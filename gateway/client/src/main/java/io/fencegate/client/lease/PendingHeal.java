@@ -15,17 +15,19 @@ import io.fencegate.core.grant.Grant;
 public final class PendingHeal implements LeaseTask {
     private final LeaseHandles handles;
     private final LeaseMachine machine;
+    private final boolean keepsClientId;
     private FencegateException unreachable;
     private boolean hasReachedAcquire;
 
-    PendingHeal(final LeaseHandles handles, final Grant grant, final Fence fence) {
+    PendingHeal(final LeaseHandles handles, final Grant grant, final long holderId, final Fence fence) {
         this.handles = handles;
+        this.keepsClientId = holderId == grant.clientId();
         this.machine = new LeaseMachine(handles.engine(), grant.resource(), this::onProgress);
-        machine.heal(grant, fence, System.nanoTime());
+        machine.healAs(holderId, grant, fence, System.nanoTime());
     }
 
     private void onProgress() {
-        if (step() == CommandKind.ACQUIRE && !hasReachedAcquire) {
+        if (step() == CommandKind.ACQUIRE && keepsClientId && !hasReachedAcquire) {
             hasReachedAcquire = true;
             handles.onAcquire(resource());
         }
