@@ -165,9 +165,11 @@ class AuditTest implements RecoveryHandler {
     }
 
     @Test
-    void aWriteHasNoIdentityIfItsFenceIsOutsideTheRange() {
+    void aWriteHasItsIdentityIfItsFenceIsOutsideTheRange() {
         writeIdentities();
-        assertEquals(List.of("}"), lineEnds("\"tokenText\":\"8\"", "--json", "--from", "8", "--to", "8"));
+        assertEquals(
+                List.of(",\"label\":\"=a,1\",\"principal\":\"@alice\"}"),
+                lineEnds("\"tokenText\":\"8\"", "--json", "--from", "8", "--to", "8"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
 import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,8 +40,21 @@ final class SampleJournal implements AutoCloseable, RecoveryHandler {
         journal.fenceLog().append(handle, token, token, 0, name, 0, name.capacity());
     }
 
+    void reopen(final int handle, final long token, final String label, final String principal) {
+        makeRoom();
+        journal.appender()
+                .appendRefused(new Refusal()
+                        .request(RecordView.REOPENED_VERDICT_CODE, token, 0, token)
+                        .resource(handle, token)
+                        .identity(utf8(label), utf8(principal)));
+    }
+
     void write(final int handle, final long token, final int count) {
-        for (int sequence = 1; sequence <= count; sequence++) {
+        write(handle, token, 1, count);
+    }
+
+    void write(final int handle, final long token, final int first, final int last) {
+        for (int sequence = first; sequence <= last; sequence++) {
             makeRoom();
             journal.appender().appendAccepted(handle, token, sequence, crc, payload, 0, payload.capacity());
         }

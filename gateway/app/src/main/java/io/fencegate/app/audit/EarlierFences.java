@@ -3,12 +3,14 @@ package io.fencegate.app.audit;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /**
- * Finds who raised a fence before a given position. It reads backwards on demand, in growing steps, until it has found
- * the handle's last fence.
+ * Finds who raised a fence, or opened a resource last, before a given position. It reads backwards on demand, in
+ * growing steps, until it has found that record.
  *
  * <p>Not thread-safe.
  */
@@ -48,26 +50,42 @@ public final class EarlierFences {
 
     /** Returns whether a retained record before the position raised the handle's fence. */
     public boolean hasFence(final int handle) {
-        while (!hasReadAll && !fences.hasFence(handle)) {
+        return readUntil(() -> fences.hasFence(handle));
+    }
+
+    /** Returns who could write with a token at the position. The identity is empty unless that record is retained. */
+    public Identity senderOf(final int handle, final long token) {
+        return hasSender(handle) ? fences.ofSender(handle, token) : Identity.NONE;
+    }
+
+    /** Returns whether a retained record before the position raised the handle's fence or reopened it. */
+    public boolean hasSender(final int handle) {
+        return readUntil(() -> fences.hasSender(handle));
+    }
+
+    private boolean readUntil(final BooleanSupplier isFound) {
+        while (!hasReadAll && !isFound.getAsBoolean()) {
             read(Math.max(1, end - step));
             step *= GROWTH;
         }
-        return fences.hasFence(handle);
+        return isFound.getAsBoolean();
     }
 
     private void read(final long first) {
         final Replay replay = Replay.of(journal)
                 .positions(first, end - 1)
-                .kinds(RecordView.Kind.FENCE_RAISED)
+                .kinds(RecordView.Kind.FENCE_RAISED, RecordView.Kind.RESOURCE_REOPENED)
                 .nameless();
-        fences = new RecordIdentities();
+        final RecordIdentities found = new RecordIdentities();
         try (JournalReader reader = (isCopy ? replay.copy() : replay).open()) {
             hasReadAll = first <= reader.positionFirst();
             int polled;
             do {
-                polled = reader.poll(fences::next, POLL_LIMIT);
+                polled = reader.poll(found::next, POLL_LIMIT);
             } while (polled > 0);
-        } catch (final JournalTrimmedException removed) {
+            fences = found;
+        } catch (final JournalTrimmedException | JournalCorruptException unreadable) {
+            // What was read up to there may be outdated at the position, and would name the wrong sender.
             hasReadAll = true;
         }
     }

@@ -21,7 +21,7 @@ final class RowPrinter {
     private static final HexFormat HEX = HexFormat.of();
 
     private final StringBuilder rows = new StringBuilder(ROWS_LENGTH);
-    private final RecordIdentities identities = new RecordIdentities();
+    private RecordIdentities identities = new RecordIdentities();
     private final Terminal terminal;
     private final RowFormat format;
     private final boolean isOnScreen;
@@ -50,7 +50,9 @@ final class RowPrinter {
      */
     void add(final RecordView record, final String resource, final long offset) {
         final RecordView.Kind kind = record.kind();
-        final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED || kind == RecordView.Kind.REQUEST_REFUSED;
+        final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED
+                || kind == RecordView.Kind.RESOURCE_REOPENED
+                || kind == RecordView.Kind.REQUEST_REFUSED;
         final boolean hasToken = record.token() != 0;
         final String token = number(record.token());
         final String fenceToken = number(record.fenceToken());
@@ -70,7 +72,7 @@ final class RowPrinter {
         cell(Column.OMITTED, number(record.omitted()));
         cell(Column.TOKEN_TEXT, token);
         cell(Column.FENCE_TOKEN_TEXT, fenceToken);
-        final Identity identity = identities.next(record);
+        final Identity identity = senderOf(record);
         cell(Column.LABEL, identity.label());
         cell(Column.PRINCIPAL, identity.principal());
         cell(Column.PAYLOAD_CRC, record.refusedLength() < 0 ? "" : HEX.toHexDigits(record.refusedCrc()));
@@ -96,13 +98,22 @@ final class RowPrinter {
         identities.next(record);
     }
 
-    /** Sets where the fences before the first record are looked up. */
+    /** Sets where the opens before the next record are looked up. Those seen so far may be outdated by then. */
     void earlier(final EarlierFences fences) {
+        identities = new RecordIdentities();
         earlier = fences;
     }
 
     boolean isEmpty() {
         return isEmpty;
+    }
+
+    private Identity senderOf(final RecordView record) {
+        final boolean isWrite =
+                record.kind() == RecordView.Kind.WRITE_ACCEPTED || record.kind() == RecordView.Kind.RESOURCE_TRIMMED;
+        return isWrite && earlier != null && !identities.hasSender(record.handle())
+                ? earlier.senderOf(record.handle(), record.token())
+                : identities.next(record);
     }
 
     private Identity holderOfFence(final RecordView record) {

@@ -17,7 +17,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Turns records into a timeline. A tenure lasts from a fence to the next one of its resource: the journal has no
- * releases.
+ * releases. A write is drawn in the lane of its sender, who may have used another holder's ticket.
  */
 final class TimelineBuilder implements RecordHandler {
     private static final int PAGE_LENGTH = 1024;
@@ -38,6 +38,9 @@ final class TimelineBuilder implements RecordHandler {
         private final long[] startsNs = new long[PAGE_LENGTH];
         private final short[] lanes = new short[PAGE_LENGTH];
         private final short[] resources = new short[PAGE_LENGTH];
+
+        /** The lane of the session that opened last, plus 1; 0 until that is known. */
+        private final short[] senders = new short[PAGE_LENGTH];
     }
 
     TimelineBuilder(final Timeline timeline, final TimeOptions times, final List<History.Part> parts) {
@@ -53,7 +56,17 @@ final class TimelineBuilder implements RecordHandler {
 
     @Override
     public void onRecord(final RecordView record) {
-        if (record.isPlaceholder() || !times.contains(record.timestampNs())) {
+        if (record.isPlaceholder()) {
+            return;
+        }
+        final boolean isDrawn = times.contains(record.timestampNs());
+        final boolean isOpen =
+                record.kind() == RecordView.Kind.FENCE_RAISED || record.kind() == RecordView.Kind.RESOURCE_REOPENED;
+        // The clock may have stepped out of the range and back.
+        if (isOpen && (isDrawn || timeline.records > 0)) {
+            setSender(record, laneName(record));
+        }
+        if (!isDrawn) {
             return;
         }
         if (timeline.records++ == 0) {
@@ -67,7 +80,7 @@ final class TimelineBuilder implements RecordHandler {
             case WRITE_ACCEPTED, RESOURCE_TRIMMED -> onWrite(record);
             case REQUEST_REFUSED -> onRefusal(record);
             default -> {
-                // A gateway's start and assigned offsets change no fence.
+                // A gateway's start, a reopen and assigned offsets change no fence.
             }
         }
     }
@@ -99,6 +112,20 @@ final class TimelineBuilder implements RecordHandler {
         return Identity.NONE;
     }
 
+    /** Returns who opened a resource last before the first record that is drawn. */
+    private Identity earlierSender(final int handle, final long token) {
+        for (final EarlierFences fences : earlier) {
+            if (fences.hasSender(handle)) {
+                return fences.senderOf(handle, token);
+            }
+        }
+        return Identity.NONE;
+    }
+
+    private void setSender(final RecordView record, final String lane) {
+        pageOf(record).senders[slotOf(record)] = (short) (timeline.lanes.numberOf(lane) + 1);
+    }
+
     private void onFence(final RecordView fence) {
         final Page page = pageOf(fence);
         endTenure(page, slotOf(fence), fence.timestampNs());
@@ -111,8 +138,11 @@ final class TimelineBuilder implements RecordHandler {
         if (page.tokens[slot] != write.token()) {
             startEarlierTenure(page, write, write.token());
         }
+        if (page.senders[slot] == 0) {
+            setSender(write, nameOrUnknown(earlierSender(write.handle(), write.token())));
+        }
         timeline.writes.add(
-                page.lanes[slot],
+                page.senders[slot] - 1,
                 page.resources[slot],
                 write.timestampNs(),
                 write.timestampNs(),
@@ -154,8 +184,7 @@ final class TimelineBuilder implements RecordHandler {
 
     /** Shows a tenure that began before the range from the range's start. */
     private void startEarlierTenure(final Page page, final RecordView record, final long token) {
-        final String name = nameOf(earlierHolder(record.handle(), token));
-        startTenure(page, record, token, name.isEmpty() ? "(unknown holder)" : name, timeline.firstNs);
+        startTenure(page, record, token, nameOrUnknown(earlierHolder(record.handle(), token)), timeline.firstNs);
     }
 
     private void startTenure(
@@ -194,8 +223,16 @@ final class TimelineBuilder implements RecordHandler {
         return name.isEmpty() ? "client " + Formats.clientId(record.clientId()) : name;
     }
 
+    private static String nameOrUnknown(final Identity identity) {
+        final String name = nameOf(identity);
+        return name.isEmpty() ? "(unknown holder)" : name;
+    }
+
+    /** The principals behind one proxy share its label. The principal comes first, because no client can choose it. */
     private static String nameOf(final Identity identity) {
-        return identity.label().isEmpty() ? identity.principal() : identity.label();
+        final boolean hasBoth =
+                !identity.principal().isEmpty() && !identity.label().isEmpty();
+        return hasBoth ? identity.principal() + " (" + identity.label() + ")" : identity.principal() + identity.label();
     }
 
     private static String describe(final RecordView refusal) {
