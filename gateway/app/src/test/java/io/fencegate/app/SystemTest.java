@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.testsupport.Await;
@@ -191,6 +192,42 @@ class SystemTest {
             assertEquals(1, follow.awaitExit(), follow.err());
             assertTrue(follow.err().contains("HISTORY_CHANGED"), follow.err());
         }
+    }
+
+    @Test
+    void aReadContinuesFromABookmarkOrIsRefused() throws Exception {
+        final String ticket = acquired("marked");
+        final Path file = directory.resolve("marked.bookmark");
+        final String[] fromFile = {"read", "marked", "--bookmark-file", file.toString(), "--from-offset", "next"};
+        call("a\n", "write", "marked", "--ticket", ticket);
+        assertEquals("", call("", fromFile).out());
+        call("b\nc\n", "write", "marked", "--ticket", ticket);
+        assertEquals("b\nc\n", call("", fromFile).out());
+        final String first = call("", "read", "marked", "--from-bookmark", "start", "--json")
+                .out()
+                .split("\"bookmark\":\"")[1]
+                .split("\"")[0];
+        assertEquals(
+                "b\nc\n", call("", "read", "marked", "--from-bookmark", first).out());
+        for (final InProcess invalid : List.of(
+                call("", "read", "marked", "--from-bookmark", first.substring(0, 40)),
+                call("", "read", "another", "--from-bookmark", first),
+                call("", "read", "marked", "--bookmark-file", directory + "/missing/file"))) {
+            assertEquals(List.of(2, ""), List.of(invalid.exitCode(), invalid.out()), invalid.err());
+        }
+
+        try (Spawned follow = Spawned.start(
+                directory, "read", "marked", "--bookmark-file", file.toString(), "-f", "--dir", system.toString())) {
+            call("d\n", "write", "marked", "--ticket", ticket);
+            assertEquals("d", follow.line());
+            call("", "delete", "marked", "--ticket", ticket);
+            assertEquals(1, follow.awaitExit(), follow.err());
+        }
+        assertEquals(4, Bookmark.parse(Files.readString(file)).offset());
+        call("1\n2\n3\n4\n5\n", "write", "marked", "--ticket", ticket);
+        final InProcess changed = call("", fromFile);
+        assertEquals(List.of(1, ""), List.of(changed.exitCode(), changed.out()), changed.err());
+        assertTrue(changed.err().contains("HISTORY_CHANGED"), changed.err());
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * <p>Thread-safe.
  */
-final class AtomicFile {
+public final class AtomicFile {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
@@ -44,7 +44,7 @@ final class AtomicFile {
      * Creates or replaces a file. A concurrent reader sees either the old content or the new. The owner and mode are
      * preserved, and a symbolic link is followed.
      */
-    static void replace(final Path file, final String text) throws IOException {
+    public static void replace(final Path file, final String text) throws IOException {
         final boolean exists = Files.exists(file);
         final Path real = exists ? file.toRealPath() : file;
         final Path temporary = write(real, text);

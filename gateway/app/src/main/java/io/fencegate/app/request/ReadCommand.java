@@ -10,12 +10,15 @@ import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LogReader;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.Offsets;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayListener;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.grant.Verdict;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -30,10 +33,14 @@ import picocli.CommandLine.Parameters;
         name = "read",
         description = {
             "Print the last record of a resource, or its history.",
-            "Prints one payload per line. With --all, --from or --from-offset, the oldest record comes first.",
+            "Prints one payload per line. With --all or a starting point, the oldest record comes first.",
             "",
-            "Only --from-offset observes trims and leaves out a log's snapshots. Without it, read also prints trimmed"
-                    + " records that are still stored, and the binary chunks of snapshots.",
+            "Only --from-offset and bookmarks observe trims and leave out a log's snapshots. Without them, read also"
+                    + " prints trimmed records that are still stored, and the binary chunks of snapshots.",
+            "",
+            "To continue later, keep a bookmark: use --bookmark-file, or the field bookmark that --json prints with"
+                    + " --from-offset or --from-bookmark. Unlike an offset, a bookmark is refused with HISTORY_CHANGED"
+                    + " if a deletion, power loss or a restore has taken records that were read.",
         },
         footer = {
             "",
@@ -45,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "  two",
             "  $ fencegate read orders --from-offset 1",
             "  two",
+            "  $ fencegate read orders --bookmark-file orders.bookmark -f",
             "",
             "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written)"
                     + " or TRIMMED (removed by a trim or by retention); 2 invalid usage; 3 gateway unreachable; 4 the"
@@ -75,6 +83,19 @@ public final class ReadCommand extends ClientCommand {
     private String fromOffset;
 
     @Option(
+            names = "--from-bookmark",
+            paramLabel = "BOOKMARK",
+            description = "Print every record after BOOKMARK, which is from an earlier read, or is start.")
+    private String fromBookmark;
+
+    @Option(
+            names = "--bookmark-file",
+            paramLabel = "FILE",
+            description = "Print every record after the bookmark in FILE, and keep FILE up to date with the output."
+                    + " If FILE does not exist, start at --from-offset, --from-bookmark, or else offset 0.")
+    private Path bookmarkPath;
+
+    @Option(
             names = {"-f", "--follow"},
             description = "Keep printing new records until Ctrl-C. Unless a start is given, starts with the"
                     + " last record, or with the next one if the resource is deleted.")
@@ -85,6 +106,13 @@ public final class ReadCommand extends ClientCommand {
 
     private ReplayRange range;
     private long offset;
+
+    /** Null unless the read starts at one. */
+    private Bookmark bookmark;
+
+    /** Null without the option. */
+    private BookmarkFile bookmarkFile;
+
     private RecordPrinter printer;
     private boolean hasWarned;
 
@@ -101,11 +129,28 @@ public final class ReadCommand extends ClientCommand {
         if (fromOffset != null) {
             offset = parseStart(fromOffset);
         }
+        if (fromBookmark != null || bookmarkPath != null) {
+            prepareBookmark();
+        }
         if (from != null) {
             range = rangeFrom();
         }
         if (follow) {
             range = range.following();
+        }
+    }
+
+    private void prepareBookmark() {
+        if (all || from != null) {
+            throw new CommandException(ExitCode.USAGE, "a bookmark cannot be combined with --all or --from");
+        }
+        if (fromBookmark != null && fromOffset != null) {
+            throw new CommandException(ExitCode.USAGE, "--from-bookmark cannot be combined with --from-offset");
+        }
+        bookmark = fromBookmark == null ? Bookmark.at(offset) : BookmarkFile.parse("--from-bookmark", fromBookmark);
+        if (bookmarkPath != null) {
+            bookmarkFile = new BookmarkFile(bookmarkPath, terminal());
+            bookmark = Objects.requireNonNullElse(bookmarkFile.saved(), bookmark);
         }
     }
 
@@ -147,7 +192,7 @@ public final class ReadCommand extends ClientCommand {
     @Override
     protected int execute(final FencegateClient client) {
         printer = new RecordPrinter(terminal(), progress(), name, json(), raw);
-        if (fromOffset != null) {
+        if (fromOffset != null || bookmark != null) {
             readFromOffset(client);
         } else if (follow || all || from != null) {
             replay(client);
@@ -161,13 +206,43 @@ public final class ReadCommand extends ClientCommand {
     }
 
     private void readFromOffset(final FencegateClient client) {
-        try (LogReader reader = follow ? client.follow(name, offset) : client.read(name, offset)) {
-            reader.includeSnapshots();
+        try (LogReader reader = open(client).includeRemainingSnapshots()) {
+            final Runnable save = bookmarkFile == null ? () -> {} : () -> bookmarkFile.save(reader);
             if (follow) {
-                follow(() -> reader.poll(printer::print, POLL_LIMIT), reader::isConnected, reader::unreachable);
-            } else {
-                reader.readAll(printer::print);
+                follow(() -> poll(reader), reader::isConnected, reader::unreachable, save);
+                return;
             }
+            try {
+                reader.readAll(record -> {
+                    printer.print(record);
+                    saveIfDue(reader);
+                });
+            } finally {
+                save.run();
+            }
+        }
+    }
+
+    private LogReader open(final FencegateClient client) {
+        if (bookmark == null) {
+            return follow ? client.follow(name, offset) : client.read(name, offset);
+        }
+        try {
+            return follow ? client.follow(name, bookmark) : client.read(name, bookmark);
+        } catch (final IllegalArgumentException ofAnotherResource) {
+            throw new CommandException(ExitCode.USAGE, ofAnotherResource.getMessage());
+        }
+    }
+
+    private int poll(final LogReader reader) {
+        final int workCount = reader.poll(printer::print, POLL_LIMIT);
+        saveIfDue(reader);
+        return workCount;
+    }
+
+    private void saveIfDue(final LogReader reader) {
+        if (bookmarkFile != null) {
+            bookmarkFile.saveIfDue(reader);
         }
     }
 
@@ -178,7 +253,7 @@ public final class ReadCommand extends ClientCommand {
                 printer.print(record);
             };
             if (follow) {
-                follow(() -> replay.poll(listener, POLL_LIMIT), replay::isBegun, replay::unreachable);
+                follow(() -> replay.poll(listener, POLL_LIMIT), replay::isBegun, replay::unreachable, () -> {});
             } else {
                 replay.readAll(listener);
                 warnOfMissingHistory(replay);
@@ -197,8 +272,12 @@ public final class ReadCommand extends ClientCommand {
         }
     }
 
+    /** {@code atEnd} runs before a signal may end the process. */
     private void follow(
-            final IntSupplier poll, final BooleanSupplier isConnected, final Supplier<RuntimeException> unreachable) {
+            final IntSupplier poll,
+            final BooleanSupplier isConnected,
+            final Supplier<RuntimeException> unreachable,
+            final Runnable atEnd) {
         final ShutdownSignal shutdown = ShutdownSignal.install();
         Progress waiting = progress();
         boolean isWaiting = true;
@@ -228,7 +307,11 @@ public final class ReadCommand extends ClientCommand {
             if (isWaiting) {
                 waiting.close();
             }
-            shutdown.close();
+            try {
+                atEnd.run();
+            } finally {
+                shutdown.close();
+            }
         }
     }
 

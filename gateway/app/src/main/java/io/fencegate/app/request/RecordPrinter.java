@@ -66,7 +66,8 @@ final class RecordPrinter {
         final boolean isChunk = record.isSnapshotChunk();
         if (isJson) {
             final JsonObject json = identity(record.token(), record.sequence(), record.generation(), record.position())
-                    .put("time", timeOf(record.timestampNs()));
+                    .put("time", timeOf(record.timestampNs()))
+                    .put("bookmark", record.bookmark().toString());
             print(isChunk ? json.put("snapshot", true) : json, bytesOf(record.payload()), record.offset());
         } else if (!isChunk) {
             print(null, bytesOf(record.payload()), record.offset());
