@@ -2,6 +2,7 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLog;
+import io.fencegate.journal.fencelog.HistorySummary;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -70,13 +71,15 @@ final class SplitChild implements AutoCloseable {
      *
      * @param placeholder for the record at the start
      */
-    void beginAt(final TrimmedHistory history, final RecordCopy placeholder) throws IOException {
+    void beginAt(final TrimmedHistory history, final HistorySummary summary, final RecordCopy placeholder)
+            throws IOException {
         final Checkpoint start = history.checkpoint();
         table.restoreHeader(history);
         beginGeneration(start.generation(), SegmentLocator.segment(start.locator()) + 1);
         position = start.position() - 1;
         append(placeholder, start.generation(), true);
         final Path file = TrimmedHistory.prepare(directory, journalId, checkpoint(start.syncedPosition()), table);
+        summary.appendTo(file, table);
         Files.move(file, directory.trimmed(position), StandardCopyOption.ATOMIC_MOVE);
     }
 

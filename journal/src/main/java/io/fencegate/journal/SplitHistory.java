@@ -1,6 +1,7 @@
 package io.fencegate.journal;
 
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.HistorySummary;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -107,7 +108,8 @@ final class SplitHistory implements AutoCloseable {
             placeholder.placeholderFor(record);
         }
         for (final SplitChild child : children) {
-            child.beginAt(history, placeholder);
+            // Each child drops the others' resources from its summary.
+            child.beginAt(history, HistorySummary.read(directory), placeholder);
         }
     }
 

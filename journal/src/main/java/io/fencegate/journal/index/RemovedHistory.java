@@ -1,6 +1,7 @@
 package io.fencegate.journal.index;
 
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.HistorySummary;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.index.segment.IndexPendingException;
 import io.fencegate.journal.kept.KeptRecords;
@@ -17,6 +18,9 @@ final class RemovedHistory implements AutoCloseable {
     private final KeptRecords kept;
     private JournalCorruptException keptDamage;
     private long positionStart;
+
+    /** Null until its first use. */
+    private HistorySummary summary;
 
     RemovedHistory(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
@@ -42,6 +46,7 @@ final class RemovedHistory implements AutoCloseable {
         }
         if (positionStart != before) {
             atStart.close();
+            summary = null;
         }
         return isChanged || positionStart != before;
     }
@@ -56,6 +61,14 @@ final class RemovedHistory implements AutoCloseable {
             throw keptDamage;
         }
         return kept;
+    }
+
+    /** Returns the summary for this start of history, or for a later one. */
+    HistorySummary summary() {
+        if (summary == null) {
+            summary = HistorySummary.read(directory);
+        }
+        return summary;
     }
 
     /** Returns the resources as they were at the start of history. They are loaded on first use. */

@@ -55,6 +55,7 @@ public final class ResourceLog {
     private final RemovedHistory removed;
     private final StoredRecords stored;
     private final SegmentRun run;
+    private final TrimmedRecords trimmed;
     private int remembered;
     private int key;
     private Location location;
@@ -78,6 +79,7 @@ public final class ResourceLog {
         this.removed = removed;
         this.stored = stored;
         run = new SegmentRun(catalog);
+        trimmed = new TrimmedRecords(this, removed);
     }
 
     /** Selects the resource whose name fills a buffer. An unknown name is like a resource without records. */
@@ -135,21 +137,27 @@ public final class ResourceLog {
     }
 
     private void locateSealed() {
+        location = locateParts(offsetOpen, resource.offsetTrimmed());
+        offsetIndexed = Math.max(location.parts.offsetFirst(), resource.offsetTrimmed());
+    }
+
+    /** Finds the sealed segments with the offsets from {@code offsetMin} up to those in the open segment. */
+    private Location locateParts(final long offsetEnd, final long offsetMin) {
         if (remembered > REMEMBERED_MAX) {
             forget();
         }
-        location = locations.get(resource.handle());
-        if (location == null || location.parts.incarnation() != resource.incarnation()) {
-            location = new Location(new SealedParts(resource.incarnation(), catalog.last(), offsetOpen));
-            locations.put(resource.handle(), location);
+        Location found = locations.get(resource.handle());
+        if (found == null || found.parts.incarnation() != resource.incarnation()) {
+            found = new Location(new SealedParts(resource.incarnation(), catalog.last(), offsetEnd));
+            locations.put(resource.handle(), found);
             remembered++;
         }
-        final SealedParts parts = location.parts;
+        final SealedParts parts = found.parts;
         final int sizeBefore = parts.size();
-        parts.extendForwards(catalog, run, resource.handle(), offsetOpen);
-        parts.extendBackwards(catalog, run, resource, removed.positionStart());
+        parts.extendForwards(catalog, run, resource.handle(), offsetEnd);
+        parts.extendBackwards(catalog, run, resource, offsetMin, removed.positionStart());
         remembered += parts.size() - sizeBefore;
-        offsetIndexed = Math.max(parts.offsetFirst(), resource.offsetTrimmed());
+        return found;
     }
 
     /** Behind damage the first offset is unknown. It is taken as low, so that a read is refused as damaged. */
@@ -233,6 +241,46 @@ public final class ResourceLog {
     private JournalCorruptException missing(final long offset) {
         return new JournalCorruptException(
                 "index", resource.lastPosition(), "a record is missing: handle=" + key + " offset=" + offset);
+    }
+
+    /**
+     * Reads a record that may be below the first offset, because a trim erases nothing.
+     *
+     * @param offset from 0 to the last
+     * @return false if retention has removed it
+     */
+    public boolean tryReadStored(final long offset, final RecordView record) {
+        if (offset >= offsetFirst) {
+            read(offset, offset + 1, record);
+            return true;
+        }
+        if (offset == resource.offsetNext() - 1) {
+            return tryReadLast(record);
+        }
+        offsetRunEnd = 0;
+        long offsetEnd = resource.offsetNext();
+        final long offsetSealedEnd =
+                offsetEnd - run.load(catalog.last(), resource.handle()).countRetained();
+        if (offset < offsetSealedEnd) {
+            final SealedParts parts = locateParts(offsetSealedEnd, offset).parts;
+            if (offset < parts.offsetFirst()) {
+                return removed.kept().read(resource.handle(), resource.incarnation(), offset, record);
+            }
+            final SealedParts.Part part = parts.withOffset(offset);
+            offsetEnd = part.offsetEnd();
+            if (run.load(part.segment(), resource.handle()).countRetained() != offsetEnd - part.offsetFirst()) {
+                return false;
+            }
+        }
+        final int number = (int) (run.count() - (offsetEnd - offset));
+        run.read(number, number + 1, record);
+        // After an upgrade that had to estimate the offsets, the lowest ones have no records.
+        return record.position() >= resource.incarnation();
+    }
+
+    /** Returns what is known about the records before the first offset. */
+    public TrimmedRecords trimmed() {
+        return trimmed;
     }
 
     /** Reads the last record, which retention keeps even if it is trimmed. Returns false if there is none. */

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Which sealed segments hold which offsets of one resource. A handle's last writes are those of its current
- * incarnation, so they are numbered backwards from the next offset. Numbers below the trimmed offset mean nothing.
+ * incarnation, so they are numbered backwards from the next offset. Negative numbers mean nothing.
  *
  * <p>Valid for one incarnation and one start of history. Allocates once for each such segment.
  */
@@ -65,10 +65,14 @@ final class SealedParts {
         positionEnd = open.positionFirst();
     }
 
-    /** Adds older segments, down to the trimmed offset, the start of history or damage. */
+    /** Adds older segments, down to an offset, the start of history or damage. */
     void extendBackwards(
-            final SegmentCatalog catalog, final SegmentRun run, final FenceState resource, final long positionStart) {
-        while (offsetFirst > resource.offsetTrimmed() && damage == null) {
+            final SegmentCatalog catalog,
+            final SegmentRun run,
+            final FenceState resource,
+            final long offsetMin,
+            final long positionStart) {
+        while (offsetFirst > offsetMin && damage == null) {
             final long position = Math.min(positionFirst - 1, resource.lastPosition());
             if (position <= positionStart) {
                 return;

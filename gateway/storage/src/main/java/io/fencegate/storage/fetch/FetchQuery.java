@@ -60,7 +60,8 @@ public final class FetchQuery {
         return incarnation;
     }
 
-    boolean hasCursor() {
+    /** Returns whether the request names the reader's last record. */
+    public boolean hasCursor() {
         return positionLast > 0;
     }
 

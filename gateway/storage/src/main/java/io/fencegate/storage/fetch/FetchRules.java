@@ -31,6 +31,11 @@ public final class FetchRules {
         offset = offsetOf(query, log);
         verdict = verdictOf(query, log);
         count = 0;
+        if (verdict == Verdict.TRIMMED
+                && log.areChunksFrom(offset)
+                && (!query.hasCursor() || hasSurvived(query, log))) {
+            offset = log.offsetFirst();
+        }
         if (verdict != Verdict.FOUND) {
             return verdict == Verdict.TRIMMED || query.isConfirmed() ? Step.RESPOND : Step.CONFIRM;
         }
@@ -49,7 +54,10 @@ public final class FetchRules {
         return verdict;
     }
 
-    /** Returns the offset of the first record to send. */
+    /**
+     * Returns the offset of the first record to send. With {@code TRIMMED} it is the first offset if the reader lacks
+     * only chunks of snapshots, and else the requested one.
+     */
     public long offset() {
         return offset;
     }
@@ -79,7 +87,6 @@ public final class FetchRules {
         return offset > log.offsetNext() && !query.waits() ? Verdict.OFFSET_MISMATCH : Verdict.FOUND;
     }
 
-    /** A generation never reuses a position, so a record has survived if its generation reaches its position. */
     private Verdict verdictAtCursor(final FetchQuery query, final LogBounds log) {
         final long generationEnd = log.generationEnd(query.generationLast());
         final boolean isEndKnown = generationEnd != LogBounds.UNKNOWN;
@@ -89,8 +96,16 @@ public final class FetchRules {
         if (offset < log.offsetFirst()) {
             return Verdict.TRIMMED;
         }
-        final boolean hasSurvived = isEndKnown && query.incarnation() != 0
-                || log.isRecord(offset - 1, query.generationLast(), query.positionLast());
-        return hasSurvived ? Verdict.FOUND : Verdict.HISTORY_CHANGED;
+        return hasSurvived(query, log) ? Verdict.FOUND : Verdict.HISTORY_CHANGED;
+    }
+
+    /** A generation never reuses a position, so a record has survived if its generation reaches its position. */
+    private boolean hasSurvived(final FetchQuery query, final LogBounds log) {
+        final long generation = query.generationLast();
+        final long position = query.positionLast();
+        final long generationEnd = log.generationEnd(generation);
+        final boolean isReached =
+                generationEnd == LogBounds.UNKNOWN ? log.hasReached(generation, position) : position <= generationEnd;
+        return isReached && query.incarnation() != 0 || log.isRecord(offset - 1, generation, position);
     }
 }

@@ -20,10 +20,16 @@ public interface LogBounds {
      */
     long generationEnd(long generation);
 
+    /** Returns whether a generation whose end is {@link #UNKNOWN} is known to have reached a position. */
+    boolean hasReached(long generation, long position);
+
     /**
      * Returns whether a record is known to have this generation and position.
      *
-     * @param offset from the first offset minus one, which is known only if it is the last record's, to the last
+     * @param offset from 0 to the last; a record below the first offset is known until retention removes it
      */
     boolean isRecord(long offset, long generation, long position);
+
+    /** Returns whether all records from an offset up to the first offset are known to be chunks of snapshots. */
+    boolean areChunksFrom(long offset);
 }

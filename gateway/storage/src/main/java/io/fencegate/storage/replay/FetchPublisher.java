@@ -39,6 +39,7 @@ final class FetchPublisher implements LogBounds {
     private final ResourceLog log;
     private final FenceState resource;
     private final UnsafeBuffer message;
+    private FetchQuery query;
     private int count;
     private int end;
     private int lengthRead;
@@ -51,7 +52,8 @@ final class FetchPublisher implements LogBounds {
     }
 
     /** Decides a fetch. The next two methods continue with it. */
-    FetchRules.Step decide(final DirectBuffer name, final FetchQuery query) {
+    FetchRules.Step decide(final DirectBuffer name, final FetchQuery newQuery) {
+        query = newQuery;
         log.select(name).locate();
         return rules.decide(query, this);
     }
@@ -72,6 +74,10 @@ final class FetchPublisher implements LogBounds {
             if (count == 0) {
                 throw e;
             }
+        }
+        // A reader compares this header with the last record that it has read.
+        if (rules.verdict() == Verdict.TRIMMED && !query.hasCursor() && tryReadStored(query.offset())) {
+            put(0, record.payloadCrc());
         }
         start(correlationId, rules.verdict())
                 .incarnation(incarnation())
@@ -113,20 +119,24 @@ final class FetchPublisher implements LogBounds {
             if (count > 0 && end + FetchedRecords.HEAD_LENGTH + payloadLength > limit) {
                 return;
             }
-            end = entry.wrap(message, end)
-                    .token(record.token())
-                    .sequence(record.sequence())
-                    .generation(record.generation())
-                    .position(record.position())
-                    .timestampNs(record.timestampNs())
-                    .batchIndex(record.batchIndex())
-                    .batchCount(record.batchCount())
-                    .flags(record.flags())
-                    .payloadCrc(isOmitted ? 0 : record.payloadCrc())
-                    .payload(record.bytes(), 0, payloadLength);
-            lengthRead += record.bytes().capacity();
-            count++;
+            put(payloadLength, isOmitted ? 0 : record.payloadCrc());
         }
+    }
+
+    private void put(final int payloadLength, final int payloadCrc) {
+        end = entry.wrap(message, end)
+                .token(record.token())
+                .sequence(record.sequence())
+                .generation(record.generation())
+                .position(record.position())
+                .timestampNs(record.timestampNs())
+                .batchIndex(record.batchIndex())
+                .batchCount(record.batchCount())
+                .flags(record.flags())
+                .payloadCrc(payloadCrc)
+                .payload(record.bytes(), 0, payloadLength);
+        lengthRead += record.bytes().capacity();
+        count++;
     }
 
     private FetchedEncoder start(final long correlationId, final Verdict verdict) {
@@ -164,14 +174,51 @@ final class FetchPublisher implements LogBounds {
     }
 
     @Override
+    public boolean hasReached(final long generation, final long position) {
+        try {
+            return log.trimmed().hasReached(generation, position);
+        } catch (final JournalCorruptException | UncheckedIOException unreadable) {
+            return withoutEvidence(unreadable);
+        }
+    }
+
+    @Override
+    public boolean areChunksFrom(final long offset) {
+        try {
+            return log.trimmed().areChunksFrom(offset);
+        } catch (final JournalCorruptException | UncheckedIOException unreadable) {
+            return withoutEvidence(unreadable);
+        }
+    }
+
+    @Override
     public boolean isRecord(final long offset, final long generation, final long position) {
         if (offset == offsetNext() - 1) {
             return resource.lastGeneration() == generation && resource.lastPosition() == position;
         }
-        if (offset < offsetFirst()) {
-            return false;
+        return tryReadStored(offset) && record.generation() == generation && record.position() == position;
+    }
+
+    private boolean tryReadStored(final long offset) {
+        try {
+            return log.tryReadStored(offset, record);
+        } catch (final JournalCorruptException | UncheckedIOException unreadable) {
+            if (offset >= offsetFirst()) {
+                throw unreadable;
+            }
+            return withoutEvidence(unreadable);
         }
-        log.read(offset, offset + 1, record);
-        return record.generation() == generation && record.position() == position;
+    }
+
+    /** Damage before the first offset fails no fetch. After any other error, the fetch is tried again. */
+    private boolean withoutEvidence(final RuntimeException unreadable) {
+        final Verdict verdict = source.verdictOf(unreadable);
+        if (verdict == null) {
+            throw IndexPendingException.INSTANCE;
+        }
+        if (verdict != Verdict.CORRUPT_PAYLOAD) {
+            throw unreadable;
+        }
+        return false;
     }
 }

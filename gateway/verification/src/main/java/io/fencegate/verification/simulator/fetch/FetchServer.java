@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Serves the fetches of one simulated gateway process, by the shipped {@link FetchRules}. One thread. */
 public final class FetchServer {
     private static final int KNOWS_GENERATIONS_PERCENT = 70;
+    private static final int HAS_SUMMARY_PERCENT = 50;
 
     private final FetchRules rules = new FetchRules();
     private final List<Pending> pending = new ArrayList<>();
@@ -84,7 +85,7 @@ public final class FetchServer {
             return;
         }
         if (index == null) {
-            index = new SimulatedIndex(chance.once(KNOWS_GENERATIONS_PERCENT));
+            index = new SimulatedIndex(chance.once(KNOWS_GENERATIONS_PERCENT), chance.once(HAS_SUMMARY_PERCENT));
         }
         index.catchUp(source);
         pending.removeIf(fetch -> tryRespond(fetch, nowNs));
@@ -121,7 +122,9 @@ public final class FetchServer {
 
     private void respond(final FetchRequest request) {
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
-        final int count = Math.min(rules.count(), request.responseCountMax());
+        final boolean hasHeader =
+                rules.verdict() == Verdict.TRIMMED && request.positionLast() == 0 && index.isStored(request.offset());
+        final int count = hasHeader ? 1 : Math.min(rules.count(), request.responseCountMax());
         encoder(message, rules.verdict())
                 .journalId(source.journalId())
                 .generation(source.generation())
@@ -133,8 +136,8 @@ public final class FetchServer {
         final boolean hasChunks = (request.flags() & FetchModes.WITHOUT_CHUNK_PAYLOADS) == 0;
         int end = WireLimits.FETCHED_FIXED_LENGTH;
         for (int i = 0; i < count; i++) {
-            final SimulatedIndex.Stored record = index.record(rules.offset() + i);
-            end = record.encode(message, end, hasChunks || record.flags() == RecordFlags.NONE);
+            final SimulatedIndex.Stored record = index.record(hasHeader ? request.offset() : rules.offset() + i);
+            end = record.encode(message, end, !hasHeader && (hasChunks || record.flags() == RecordFlags.NONE));
         }
         send(request, message, end);
     }

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.fetch;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.packed.FetchedRecords;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,6 +28,7 @@ final class SimulatedIndex implements LogBounds, AutoCloseable {
     private final Map<Integer, List<Stored>> recordsByHandle = new HashMap<>();
     private final TreeMap<Long, Long> generationStarts = new TreeMap<>();
     private final boolean knowsGenerations;
+    private final boolean hasSummary;
     private FenceState selected;
     private List<Stored> records;
     private long position;
@@ -57,9 +60,13 @@ final class SimulatedIndex implements LogBounds, AutoCloseable {
         }
     }
 
-    /** Without {@code knowsGenerations}, it acts as if retention had removed the starts of the generations. */
-    SimulatedIndex(final boolean knowsGenerations) {
+    /**
+     * Without {@code knowsGenerations}, it acts as if retention had removed the starts of the generations and the trimmed
+     * records. Without {@code hasSummary}, that was the retention of an earlier release.
+     */
+    SimulatedIndex(final boolean knowsGenerations, final boolean hasSummary) {
         this.knowsGenerations = knowsGenerations;
+        this.hasSummary = hasSummary;
     }
 
     void catchUp(final FetchSource source) {
@@ -109,11 +116,28 @@ final class SimulatedIndex implements LogBounds, AutoCloseable {
     }
 
     @Override
+    public boolean hasReached(final long generation, final long recordPosition) {
+        return hasSummary
+                && recordPosition < generationStarts.higherEntry(generation).getValue();
+    }
+
+    @Override
     public boolean isRecord(final long offset, final long generation, final long recordPosition) {
-        final boolean isKnown = offset >= offsetFirst() || offset == offsetNext() - 1;
-        return isKnown
+        return isStored(offset)
                 && record(offset).generation() == generation
                 && record(offset).position() == recordPosition;
+    }
+
+    @Override
+    public boolean areChunksFrom(final long offset) {
+        return (knowsGenerations || hasSummary)
+                && offset >= offsetStored()
+                && LongStream.range(offset, offsetFirst())
+                        .allMatch(at -> record(at).flags() != RecordFlags.NONE);
+    }
+
+    boolean isStored(final long offset) {
+        return offset >= offsetStored() && (knowsGenerations || offset >= offsetFirst() || offset == offsetNext() - 1);
     }
 
     @Override
