@@ -2,6 +2,7 @@ package io.fencegate.journal.retention;
 
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.fencelog.HistorySummary;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.kept.Compaction;
 import io.fencegate.journal.kept.KeptChange;
@@ -236,10 +237,15 @@ public final class Removal implements AutoCloseable {
                 TrimmedHistory before = TrimmedHistory.open(journal);
                 QueueRecordSource records = new QueueRecordSource(journal, journalId, false);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
-            final Checkpoint start = HistoryBegin.advance(
-                    before, records, journalId, target, table, new StepReplay(before.checkpoint(), table, buffer));
+            final HistorySummary summary = HistorySummary.read(journal);
+            final StepReplay step = new StepReplay(before.checkpoint(), table, buffer);
+            final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
+                summary.add(record, table);
+                return step.test(record);
+            });
             buffer.flush();
             final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
+            summary.appendTo(trimmed, table);
             return fenceLog.isNumbered()
                     ? change.commitStart(start.position(), trimmed, start.position(), survivors::confirm)
                     // A mark shows that the journal is numbered by now, and the next checkpoint will allow copies.
@@ -259,7 +265,9 @@ public final class Removal implements AutoCloseable {
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final SegmentBounds bounds = new SegmentBounds(before.checkpoint());
             final MutableBoolean needsCopy = new MutableBoolean();
+            final HistorySummary summary = HistorySummary.read(journal);
             final Checkpoint start = HistoryBegin.advance(before, records, journalId, target, table, record -> {
+                summary.add(record, table);
                 needsCopy.set(copy.placeOf(record, table) != null && survivors.isKept(record.handle()));
                 return !needsCopy.get() && !bounds.beginsSegment(record);
             });
@@ -267,6 +275,7 @@ public final class Removal implements AutoCloseable {
                 return false;
             }
             final Path trimmed = TrimmedHistory.prepare(journal, journalId, start, table);
+            summary.appendTo(trimmed, table);
             countIfCancelled(change.commitStart(start.position(), trimmed, list.positionCopied(), survivors::confirm));
             return true;
         }
