@@ -83,7 +83,7 @@
     <sbe:message name="SnapshotLease" id="6" description="A live lease">
         <field name="holder" id="1" type="int64" description="clientId of the holder"/>
         <field name="token" id="2" type="int64" description="Of the lease"/>
-        <field name="ttlMs" id="3" type="int64" description="Its time to live"/>
+        <field name="ttlMs" id="3" type="int64" description="Its time to live; from feature level 5, negated if its holder has sent ReleaseLater"/>
         <field name="deadlineMs" id="4" type="int64" description="When it ends"/>
         <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>

@@ -591,6 +591,20 @@
         <field name="from" id="3" type="int32" description="Index of the first entry, from 0"/>
     </sbe:message>
 
+    <sbe:message name="ReleaseLater" id="58" description="Gives up a lease now, and keeps the resource taken for a time; from feature level 5, with version 3 in its header">
+        <field name="clientId" id="1" type="int64" description="The holder"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="token" id="3" type="int64" description="Token of the lease"/>
+        <field name="delayMs" id="4" type="int64" description="When the lease ends, in milliseconds of log time from now; 0 to 24 h"/>
+        <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
+    </sbe:message>
+
+    <sbe:message name="DescribeLastEnd" id="59" description="Asks when the last lease of a resource ended; from feature level 5, with version 3 in its header">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <data name="resource" id="3" type="nameEncoding" description="Name of the resource"/>
+    </sbe:message>
+
     <!-- sequencer to client -->
 
     <sbe:message name="Granted" id="60" description="The lease was granted">
@@ -721,6 +735,13 @@
         <field name="requestId" id="1" type="int64" description="Of the RaiseFloor"/>
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="termOffset" id="3" type="int64" description="What is added to the leadership term"/>
+    </sbe:message>
+
+    <sbe:message name="LastEnd" id="76" description="The response to a DescribeLastEnd">
+        <field name="requestId" id="1" type="int64" description="Of the DescribeLastEnd"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="agoMs" id="3" type="int64" description="No lease of the resource has ended more recently than this, in milliseconds of the leader's wall clock"/>
+        <field name="exact" id="4" type="uint8" description="1 if a lease ran to its deadline or was revoked at that time, else 0"/>
     </sbe:message>
 
     <sbe:message name="Keys" id="80" description="The live seal keys, by their fingerprints">

@@ -170,6 +170,7 @@ class WireGoldenTest {
         AccessMessages.addTo(messages);
         LimitMessages.addTo(messages);
         RegistryMessages.addTo(messages);
+        MinimumHoldMessages.addTo(messages);
         ReplayMessages.addTo(messages);
         LoginMessages.addTo(messages);
         IdentityMessages.addTo(messages);

@@ -14,11 +14,13 @@ import io.fencegate.codecs.wire.DescribeAccessEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
 import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.DescribeKeysEncoder;
+import io.fencegate.codecs.wire.DescribeLastEndEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.ReleaseEncoder;
+import io.fencegate.codecs.wire.ReleaseLaterEncoder;
 import io.fencegate.codecs.wire.RenewEncoder;
 import io.fencegate.codecs.wire.RevokeEncoder;
 import io.fencegate.codecs.wire.UnwatchEncoder;
@@ -36,6 +38,7 @@ public final class CommandPublisher {
     private final AcquireEncoder acquire = new AcquireEncoder();
     private final RenewEncoder renew = new RenewEncoder();
     private final ReleaseEncoder release = new ReleaseEncoder();
+    private final ReleaseLaterEncoder releaseLater = new ReleaseLaterEncoder();
     private final ListLeasesEncoder list = new ListLeasesEncoder();
     private final CancelWaitEncoder cancelWait = new CancelWaitEncoder();
     private final RevokeEncoder revoke = new RevokeEncoder();
@@ -63,12 +66,13 @@ public final class CommandPublisher {
         return switch (command.kind()) {
             case ACQUIRE -> acquire(command, nameLength);
             case RENEW -> renew(command, nameLength);
-            case RELEASE -> release(command, nameLength);
+            case RELEASE -> command.delayMs() == 0 ? release(command, nameLength) : releaseLater(command, nameLength);
             case LIST -> list(command, nameLength);
             case CANCEL_WAIT -> cancelWait(command, nameLength);
             case REVOKE -> revoke(command, nameLength);
             case RAISE_FLOOR -> raiseFloor(command, nameLength);
             case DESCRIBE -> describe(command, nameLength);
+            case DESCRIBE_LAST_END -> describeLastEnd(command, nameLength);
             case WATCH -> watch(command, nameLength);
             case UNWATCH -> unwatch(command);
             case CHANGE_ACCESS -> changeAccess(command, nameLength);
@@ -109,6 +113,26 @@ public final class CommandPublisher {
                 .token(command.token())
                 .putResource(name, 0, nameLength);
         return release.encodedLength();
+    }
+
+    private int releaseLater(final LeaseCommand command, final int nameLength) {
+        releaseLater
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .token(command.token())
+                .delayMs(command.delayMs())
+                .putResource(name, 0, nameLength);
+        return releaseLater.encodedLength();
+    }
+
+    private int describeLastEnd(final LeaseCommand command, final int nameLength) {
+        return new DescribeLastEndEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .putResource(name, 0, nameLength)
+                .encodedLength();
     }
 
     private int list(final LeaseCommand command, final int prefixLength) {

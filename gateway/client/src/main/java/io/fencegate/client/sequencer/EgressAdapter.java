@@ -16,6 +16,7 @@ import io.fencegate.codecs.wire.GrantedDecoder;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.codecs.wire.JournalsDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
+import io.fencegate.codecs.wire.LastEndDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
 import io.fencegate.codecs.wire.LeasesDecoder;
@@ -32,6 +33,7 @@ import io.fencegate.codecs.wire.WatchingDecoder;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.lease.command.LastEnd;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -55,6 +57,7 @@ public final class EgressAdapter {
     private final WaitCancelledDecoder waitCancelled = new WaitCancelledDecoder();
     private final RevokedDecoder revoked = new RevokedDecoder();
     private final DescribedDecoder described = new DescribedDecoder();
+    private final LastEndDecoder lastEnd = new LastEndDecoder();
     private final FloorRaisedDecoder floorRaised = new FloorRaisedDecoder();
     private final FloorKeptDecoder floorKept = new FloorKeptDecoder();
     private final KeysDecoder keys = new KeysDecoder();
@@ -111,6 +114,7 @@ public final class EgressAdapter {
             case WaitCancelledDecoder.TEMPLATE_ID -> onWaitCancelled(blockLength);
             case RevokedDecoder.TEMPLATE_ID -> onRevoked(blockLength);
             case DescribedDecoder.TEMPLATE_ID -> onDescribed(blockLength);
+            case LastEndDecoder.TEMPLATE_ID -> onLastEnd(blockLength);
             case FloorRaisedDecoder.TEMPLATE_ID -> onFloorRaised(blockLength);
             case FloorKeptDecoder.TEMPLATE_ID -> onFloorKept(blockLength);
             case KeysDecoder.TEMPLATE_ID -> onKeys(blockLength);
@@ -200,6 +204,18 @@ public final class EgressAdapter {
         final LeaseAnswer response = session.due(CommandKind.RELEASE, released.clientId(), released.requestId());
         if (response != null) {
             response.onDone(LeaseVerdict.RELEASED);
+        }
+    }
+
+    private void onLastEnd(final int blockLength) {
+        if (blockLength < LastEndDecoder.BLOCK_LENGTH) {
+            return;
+        }
+        lastEnd.wrap(body, 0, blockLength, header.version());
+        final LeaseAnswer response =
+                session.due(CommandKind.DESCRIBE_LAST_END, lastEnd.clientId(), lastEnd.requestId());
+        if (response != null) {
+            response.onLastEnd(new LastEnd(lastEnd.agoMs(), lastEnd.exact() == 1));
         }
     }
 

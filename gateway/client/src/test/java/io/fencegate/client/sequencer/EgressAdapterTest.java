@@ -23,6 +23,7 @@ import io.fencegate.codecs.wire.FloorRaisedEncoder;
 import io.fencegate.codecs.wire.GrantedEncoder;
 import io.fencegate.codecs.wire.JournalsEncoder;
 import io.fencegate.codecs.wire.KeysEncoder;
+import io.fencegate.codecs.wire.LastEndEncoder;
 import io.fencegate.codecs.wire.LeaseEventEncoder;
 import io.fencegate.codecs.wire.LeaseRefusedEncoder;
 import io.fencegate.codecs.wire.LeasesEncoder;
@@ -74,6 +75,7 @@ class EgressAdapterTest {
                     case ACQUIRE -> LeaseCommand.acquire(CLIENT, REQUEST, "orders", 9, 0);
                     case LIST -> LeaseCommand.list(CLIENT, REQUEST, "", "");
                     case DESCRIBE -> LeaseCommand.describe(CLIENT, REQUEST, "orders");
+                    case DESCRIBE_LAST_END -> LeaseCommand.describeLastEnd(REQUEST, GRANT);
                     case REVOKE -> LeaseCommand.revoke(CLIENT, REQUEST, "orders", 7);
                     case CANCEL_WAIT ->
                         LeaseCommand.cancelWait(REQUEST, LeaseCommand.acquire(CLIENT, REQUEST - 1, "orders", 9, 9));
@@ -152,6 +154,7 @@ class EgressAdapterTest {
         "REVOKE, REVOKED 7/8 LeaseState[resource=orders; holder=0000000000000002; token=1; ttlMs=0; remainingMs=0; waiters=0"
                 + "; identity=HolderIdentity[label=; principal=Principal[name=]]]",
         "CANCEL_WAIT, CANCELLED",
+        "DESCRIBE_LAST_END, LastEnd[agoMs=3; isExact=true]",
         "RAISE_FLOOR, FLOOR_RAISED 65536",
         "WATCH, revision 6",
         "DESCRIBE_JOURNALS, TAKEN [JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]]",
@@ -177,6 +180,7 @@ class EgressAdapterTest {
             case DESCRIBE -> answer.state().toString();
             case REVOKE -> answer.verdict() + " " + answer.token() + "/" + answer.seal() + " " + answer.state();
             case RAISE_FLOOR -> answer.verdict() + " " + answer.termOffset();
+            case DESCRIBE_LAST_END -> answer.lastEnd().toString();
             case WATCH -> "revision " + answer.revision();
             case DESCRIBE_KEYS, CHANGE_KEY -> answer.keys().toString();
             case DESCRIBE_LIMITS, CHANGE_LIMITS ->
@@ -369,7 +373,19 @@ class EgressAdapterTest {
             case DESCRIBE_KEYS, CHANGE_KEY -> encodeKeys(2);
             case DESCRIBE_LIMITS, CHANGE_LIMITS -> encodeLimits();
             case DESCRIBE_JOURNALS, CHANGE_JOURNALS -> encodeJournals();
+            case DESCRIBE_LAST_END -> encodeLastEnd();
         };
+    }
+
+    private int encodeLastEnd() {
+        return MessageHeaderEncoder.ENCODED_LENGTH
+                + new LastEndEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .requestId(REQUEST)
+                        .clientId(CLIENT)
+                        .agoMs(3)
+                        .exact((short) 1)
+                        .encodedLength();
     }
 
     private int encodeJournals() {

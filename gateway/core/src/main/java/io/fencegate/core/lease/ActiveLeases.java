@@ -36,6 +36,7 @@ final class ActiveLeases {
     private final ExpiryQueue<LeaseEntry> leasesByDeadline = new ExpiryQueue<>();
     private final ExpiryQueue<RequestEntry> waitsByDeadline = new ExpiryQueue<>();
     private final UnsafeBuffer lookupKey = new UnsafeBuffer(new byte[0]);
+    private final RecentEnds recentEnds = new RecentEnds();
     private long waitOrderLast;
     private long handOverWork;
 
@@ -78,7 +79,17 @@ final class ActiveLeases {
     /** Extends a lease to a full TTL from now. */
     void extend(final LeaseEntry lease, final long ttlMs, final long logTimeMs) {
         if (lease.extend(ttlMs, ttlMs, logTimeMs)) {
-            onExtended(lease, logTimeMs);
+            onDeadlineMoved(lease, logTimeMs);
+        }
+    }
+
+    /** Ends a lease now, or after a delay. */
+    void release(final LeaseEntry lease, final long delayMs, final long logTimeMs) {
+        if (delayMs == 0) {
+            end(lease, LeaseEnd.RELEASED, logTimeMs);
+        } else {
+            lease.releaseAt(logTimeMs + delayMs);
+            onDeadlineMoved(lease, logTimeMs);
         }
     }
 
@@ -118,7 +129,9 @@ final class ActiveLeases {
      *
      * @return whether the lease continues with a new holder
      */
-    boolean end(final LeaseEntry lease, final LeaseEnd end, final long logTimeMs) {
+    private boolean end(final LeaseEntry lease, final LeaseEnd end, final long logTimeMs) {
+        recentEnds.add(
+                lease.name(), Math.min(lease.deadlineMs(), logTimeMs), end != LeaseEnd.RELEASED || lease.isReleased());
         watches.publish(
                 switch (end) {
                     case RELEASED -> LeaseEventKind.RELEASED;
@@ -183,7 +196,7 @@ final class ActiveLeases {
         }
         final RequestEntry head = lease.queue().first();
         if (head == null || !refuseIfIneligible(head, lease, logTimeMs)) {
-            end(lease, LeaseEnd.EXPIRED, logTimeMs);
+            endAtDeadline(lease, logTimeMs);
         }
         return true;
     }
@@ -200,8 +213,13 @@ final class ActiveLeases {
 
     /** Responds with {@code LEASE_LOST}: how the client's lease ended, and who holds the resource now. */
     void respondLost(final RequestEntry request, final LeaseEntry lease, final long logTimeMs) {
+        final boolean isReleased =
+                lease != null && lease.holder() == request.client() && lease.token() == request.token();
         request.setResponse(LeaseVerdict.LEASE_LOST)
-                .withEnd(request.client().ended().of(request.token()));
+                .withEnd(
+                        isReleased
+                                ? LeaseEnd.RELEASED
+                                : request.client().ended().of(request.token()));
         if (lease != null) {
             request.withLease(lease.holder().id(), lease.token());
         }
@@ -250,8 +268,8 @@ final class ActiveLeases {
         final DecodedCommand command = new DecodedCommand();
         for (LeaseEntry lease = leases.first(); lease != null; lease = leases.next(lease)) {
             final DirectBuffer name = lease.name();
-            visitor.onLease(
-                    lease.holder().id(), lease.token(), lease.ttlMs(), lease.deadlineMs(), name, 0, name.capacity());
+            final long ttlMs = lease.isReleased() ? -lease.ttlMs() : lease.ttlMs();
+            visitor.onLease(lease.holder().id(), lease.token(), ttlMs, lease.deadlineMs(), name, 0, name.capacity());
             for (RequestEntry wait = lease.queue().first(); wait != null; wait = wait.next()) {
                 wait.copyTo(command);
                 visitor.onWait(command, wait.deadlineMs(), wait.order());
@@ -262,6 +280,10 @@ final class ActiveLeases {
     /** Returns the leases by name, including expired ones that have not been ended. The caller must not modify them. */
     NameTree<LeaseEntry> byName() {
         return leases;
+    }
+
+    RecentEnds recentEnds() {
+        return recentEnds;
     }
 
     int leases() {
@@ -292,13 +314,17 @@ final class ActiveLeases {
         watches.publish(kind, lease.holder().id(), lease.token(), lease.remainingMs(logTimeMs), lease.name());
     }
 
-    private void onExtended(final LeaseEntry lease, final long logTimeMs) {
+    private void onDeadlineMoved(final LeaseEntry lease, final long logTimeMs) {
         leasesByDeadline.changed(lease);
         publishEvent(LeaseEventKind.RENEWED, lease, logTimeMs);
     }
 
     private boolean survivesExpiry(final LeaseEntry lease, final long logTimeMs) {
-        return !lease.isExpired(logTimeMs) || end(lease, LeaseEnd.EXPIRED, logTimeMs);
+        return !lease.isExpired(logTimeMs) || endAtDeadline(lease, logTimeMs);
+    }
+
+    private boolean endAtDeadline(final LeaseEntry lease, final long logTimeMs) {
+        return end(lease, lease.isReleased() ? LeaseEnd.RELEASED : LeaseEnd.EXPIRED, logTimeMs);
     }
 
     /** Refuses the wait at the head of a queue if it cannot take the lease. Returns whether it did. */
@@ -337,7 +363,7 @@ final class ActiveLeases {
             wait = next;
         }
         if (isExtended) { // One event, however many waits there were.
-            onExtended(lease, logTimeMs);
+            onDeadlineMoved(lease, logTimeMs);
         }
     }
 
@@ -403,12 +429,18 @@ final class ActiveLeases {
         }
     }
 
-    /** Computed from the response's fixed deadline; 0 if the lease has ended early. */
+    /** Computed from the response's fixed deadline; 0 if the lease has ended early, or its holder has given it up. */
     private long remainingMs(final RequestEntry request, final long logTimeMs) {
         if (request.isExpired(logTimeMs)) {
             return 0;
         }
         final LeaseEntry lease = leases.find(request.name());
-        return lease != null && lease.token() == request.responseToken() ? request.deadlineMs() - logTimeMs : 0;
+        if (lease == null || lease.token() != request.responseToken()) {
+            return 0;
+        }
+        if (!lease.isReleased()) {
+            return request.deadlineMs() - logTimeMs;
+        }
+        return request.verdict() == LeaseVerdict.DENIED ? Math.max(0, lease.remainingMs(logTimeMs)) : 0;
     }
 }

@@ -27,7 +27,8 @@ final class CommandValidator {
         }
         final long ttlMs = command.ttlMs();
         final boolean hasTtl = kind == CachedCommandKind.ACQUIRE || kind == CachedCommandKind.RENEW;
-        if (hasTtl && (ttlMs < LeaseLimits.TTL_MIN_MS || ttlMs > LeaseLimits.TTL_MAX_MS)) {
+        final long ttlMinMs = hasTtl ? LeaseLimits.TTL_MIN_MS : 0;
+        if ((hasTtl || kind == CachedCommandKind.RELEASE) && (ttlMs < ttlMinMs || ttlMs > LeaseLimits.TTL_MAX_MS)) {
             return LeaseVerdict.TTL_OUT_OF_RANGE;
         }
         final long waitMs = command.waitMs();
@@ -37,8 +38,8 @@ final class CommandValidator {
         return authorize(kind.right(), command, access);
     }
 
-    static LeaseVerdict validateDescribe(final DecodedCommand command, final AccessTable access) {
-        return isName(command) ? authorize(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
+    static LeaseVerdict validateQuery(final Right right, final DecodedCommand command, final AccessTable access) {
+        return isName(command) ? authorize(right, command, access) : LeaseVerdict.BAD_NAME;
     }
 
     static LeaseVerdict validateWatch(final DecodedCommand command, final AccessTable access) {

@@ -18,6 +18,7 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
     private long token;
     private long ttlMs;
     private long deadlineMs;
+    private boolean isReleased;
     private int slot;
 
     /** Initializes this entry for a resource. */
@@ -38,6 +39,17 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
         this.token = token;
         this.ttlMs = ttlMs;
         this.deadlineMs = deadlineMs;
+        isReleased = false;
+    }
+
+    /** Fixes the deadline, earlier or later than it was. Until then the lease only keeps the resource taken. */
+    void releaseAt(final long endMs) {
+        deadlineMs = endMs;
+        isReleased = true;
+    }
+
+    boolean isReleased() {
+        return isReleased;
     }
 
     /**
@@ -54,8 +66,12 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
         return true;
     }
 
+    boolean isHeldBy(final ClientEntry client) {
+        return holder == client && !isReleased;
+    }
+
     boolean isHeldBy(final ClientEntry client, final long token) {
-        return holder == client && this.token == token;
+        return isHeldBy(client) && this.token == token;
     }
 
     /** Returns a wait's position in the queue, from 1. */

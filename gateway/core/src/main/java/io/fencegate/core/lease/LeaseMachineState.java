@@ -106,6 +106,7 @@ public record LeaseMachineState(LogClock clock, TokenSequence tokens, LeaseTable
         @Override
         public void onClock(final long leadershipTermId, final long timestampMs, final long logTimeMs) {
             clock.restore(leadershipTermId, timestampMs, logTimeMs);
+            leases.recentEnds().forgetUntil(timestampMs);
         }
 
         @Override
@@ -193,7 +194,10 @@ public record LeaseMachineState(LogClock clock, TokenSequence tokens, LeaseTable
             final ClientEntry owner = busyClient(holder);
             lease = leases.newLease(nameOf(owner, name, offset, length));
             check(leases.find(lease.name()) == null, "duplicate lease", token);
-            lease.start(owner, token, ttlMs, deadlineMs);
+            lease.start(owner, token, Math.abs(ttlMs), deadlineMs);
+            if (ttlMs < 0) {
+                lease.releaseAt(deadlineMs);
+            }
             leases.add(lease);
         }
 

@@ -103,7 +103,11 @@ public interface LeaseStateVisitor {
             long deadlineMs,
             LeaseEnd end);
 
-    /** A lease, whose holder is the ID of a client that was visited before. */
+    /**
+     * A lease, whose holder is the ID of a client that was visited before.
+     *
+     * @param ttlMs negated if the holder has released the lease with a delay
+     */
     void onLease(long holder, long token, long ttlMs, long deadlineMs, DirectBuffer name, int offset, int length);
 
     /**

@@ -2,10 +2,12 @@ package io.fencegate.core.lease;
 
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LeaseResponseSink;
@@ -112,7 +114,7 @@ public final class LeaseTable {
             leases.respond(request, LeaseVerdict.TOO_MANY_LEASES, null, logTimeMs);
         } else if (lease == null) {
             leases.grant(request, logTimeMs);
-        } else if (lease.holder() == client) {
+        } else if (lease.isHeldBy(client)) {
             leases.extend(lease, command.ttlMs(), logTimeMs);
             leases.respond(request, LeaseVerdict.GRANTED, lease, logTimeMs);
         } else if (command.waitMs() == 0) {
@@ -152,7 +154,12 @@ public final class LeaseTable {
     /**
      * Releases a lease, and grants it to the next waiter. The response is {@code RELEASED} or {@code LEASE_LOST}.
      *
-     * @param command uses the name and {@code token}
+     * <p>With a delay, the holder gives the lease up at once, but it ends only after the delay, whatever its deadline
+     * was. Until then it can only be revoked: its holder's acquires are treated as another client's, and its renewals and
+     * releases get {@code LEASE_LOST}. So no late command changes the time. Watches get {@code RENEWED} with the delay,
+     * and {@code RELEASED} at the end.
+     *
+     * @param command uses the name, {@code token}, and {@code ttlMs} as the delay
      */
     public void release(final DecodedCommand command, final long logTimeMs) {
         final ClientEntry client = admit(CachedCommandKind.RELEASE, command, logTimeMs);
@@ -164,7 +171,7 @@ public final class LeaseTable {
                 cache.addRequest(client, CachedCommandKind.RELEASE, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
             leases.respond(request, LeaseVerdict.RELEASED, lease, logTimeMs);
-            leases.end(lease, LeaseEnd.RELEASED, logTimeMs);
+            leases.release(lease, command.ttlMs(), logTimeMs);
         } else {
             leases.respondLost(request, lease, logTimeMs);
         }
@@ -239,7 +246,7 @@ public final class LeaseTable {
 
     /** Reports who holds the named resource, or refuses with {@code BAD_NAME} or {@code NOT_ALLOWED}. Not cached. */
     public void describe(final DecodedCommand command, final long logTimeMs) {
-        final LeaseVerdict error = CommandValidator.validateDescribe(command, access);
+        final LeaseVerdict error = CommandValidator.validateQuery(Right.WATCH, command, access);
         if (error != null) {
             refuse(command, error);
             return;
@@ -256,6 +263,27 @@ public final class LeaseTable {
                     lease.remainingMs(logTimeMs),
                     lease.queue().size());
         }
+    }
+
+    /**
+     * Reports when the named resource's last lease ended. It needs the right to acquire, and is not cached. Snapshots do
+     * not store the ends, so a restored table may give a less precise result.
+     *
+     * @return null if the command has been refused with {@code BAD_NAME} or {@code NOT_ALLOWED}
+     */
+    public LastEnd lastEnd(final DecodedCommand command, final long logTimeMs) {
+        final LeaseVerdict error = CommandValidator.validateQuery(Right.ACQUIRE, command, access);
+        if (error != null) {
+            refuse(command, error);
+            return null;
+        }
+        leases.findLive(command, logTimeMs);
+        return leases.recentEnds().of(command, logTimeMs);
+    }
+
+    /** Sets the leader's wall-clock time at the current log time. Only {@link #lastEnd} depends on it. */
+    public void onClock(final long timestampMs, final long logTimeMs) {
+        leases.recentEnds().onClock(timestampMs, logTimeMs);
     }
 
     /**

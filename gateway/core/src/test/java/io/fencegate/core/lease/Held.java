@@ -11,12 +11,18 @@ final class Held {
     long token;
     long ttlMs;
     long deadlineMs;
+    boolean isReleased;
 
     void begin(final Asked request, final long token, final long deadlineMs) {
         holder = request.caller;
         this.token = token;
         this.deadlineMs = deadlineMs;
         ttlMs = request.ttlMs;
+        isReleased = false;
+    }
+
+    boolean isHeldBy(final Caller caller) {
+        return holder == caller && !isReleased;
     }
 
     /** Returns false if it runs as long already. */

@@ -43,6 +43,8 @@ final class LeaseScenarioTest {
             "release RELEASED",
             "release LEASE_LOST",
             "release BAD_NAME",
+            "release TTL_OUT_OF_RANGE",
+            "release REQUEST_MISMATCH",
             "cancelWait CANCELLED",
             "cancelWait NOT_WAITING",
             "cancelWait BAD_NAME",

@@ -43,6 +43,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   at 1000 acquire orders client=1 request=1 ttl=2000 wait=0 -> GRANTED token=1/1
  *   at 1500 renew orders client=1 request=2 token=1/1 ttl=2000 -> RENEWED remaining=2000
  *   at 1600 release orders client=1 request=3 token=1/1 -> RELEASED &amp; client=2 request=1 GRANTED token=1/2
+ *   at 1600 release books client=1 request=4 token=1/9 ttl=500 -> RELEASED          the TTL is a delay
  *   at 1700 cancelWait orders client=2 request=2 waitRequest=1 -> CANCELLED
  *   at 1800 revoke orders client=9 request=1 token=1/2 -> REVOKED token=1/3
  *   at 1800 raiseFloor orders client=9 request=5 token=4/1 proven=3 proof=1 -> FLOOR_RAISED offset=65536

@@ -12,6 +12,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
@@ -55,8 +56,8 @@ final class LeaseTableDifferentialTest {
     private final List<Told> told = new ArrayList<>();
     private final long[] requestIds = new long[7];
     private Random random;
-    private LeaseLaw table;
-    private LeaseLaw twin;
+    private TableLaw table;
+    private PlainLeaseTable twin;
     private LeaseSafety safety;
     private long now;
     private long term;
@@ -121,7 +122,7 @@ final class LeaseTableDifferentialTest {
             return useUpSerials();
         }
         if (dice < 15) {
-            table = table.snapshotAndRestore();
+            table = table.at(now).snapshotAndRestore();
             return "snapshot";
         }
         if (dice < 18 && !table.access().isUnrestricted()) {
@@ -219,6 +220,12 @@ final class LeaseTableDifferentialTest {
                 new DecodedCommand().from(1, 1).by(principal(1)).name(name, 0, name.capacity());
         table.describe(command, now);
         twin.describe(command, now);
+        final LastEnd reported = table.lastEnd(command, now);
+        final Long endMs = twin.lastEndMs(AnswerLog.text(name, 0, name.capacity()));
+        assertTrue(endMs == null || reported.agoMs() <= now - endMs, "an end is hidden");
+        if (reported.isExact()) {
+            assertEquals(endMs, now - reported.agoMs());
+        }
         return "describe";
     }
 
@@ -306,7 +313,9 @@ final class LeaseTableDifferentialTest {
                 clientId,
                 requestIds[client],
                 token(kind, clientId),
-                TTLS[random.nextInt(random.nextInt(10) == 0 ? TTLS.length : 6)],
+                kind == CachedCommandKind.RELEASE && random.nextBoolean()
+                        ? 0
+                        : TTLS[random.nextInt(random.nextInt(10) == 0 ? TTLS.length : 6)],
                 WAITS[random.nextInt(random.nextInt(10) == 0 ? WAITS.length : 7)],
                 kind == CachedCommandKind.CANCEL_WAIT ? waitRequestId(requestIds[client]) : 0,
                 kind == CachedCommandKind.RAISE_FLOOR ? random.nextInt(3) : 0);

@@ -30,6 +30,7 @@ final class PlainLeaseTable implements LeaseLaw {
     private final TokenSequence tokens = new TokenSequence();
     private final Map<String, Held> leases = new TreeMap<>();
     private final Map<Long, Caller> callers = new LinkedHashMap<>();
+    private final Map<String, Long> endsMs = new TreeMap<>();
     private final AccessTable access = new AccessTable();
     private final PlainWatches watches;
     private long asked;
@@ -53,7 +54,7 @@ final class PlainLeaseTable implements LeaseLaw {
         final Held lease = leases.get(request.name);
         if (lease == null) {
             grantFree(request);
-        } else if (lease.holder == request.caller) {
+        } else if (lease.isHeldBy(request.caller)) {
             prolong(lease, request.ttlMs, now + request.ttlMs);
             answer(request, LeaseVerdict.GRANTED, lease);
         } else if (request.waitMs == 0) {
@@ -79,7 +80,7 @@ final class PlainLeaseTable implements LeaseLaw {
             return;
         }
         final Held lease = leases.get(request.name);
-        if (lease != null && lease.holder == request.caller && lease.token == command.token()) {
+        if (lease != null && lease.isHeldBy(request.caller) && lease.token == command.token()) {
             prolong(lease, request.ttlMs, now + request.ttlMs);
             answer(request, LeaseVerdict.RENEWED, lease);
         } else {
@@ -96,9 +97,15 @@ final class PlainLeaseTable implements LeaseLaw {
             return;
         }
         final Held lease = leases.get(request.name);
-        if (lease != null && lease.holder == request.caller && lease.token == command.token()) {
+        if (lease != null && lease.isHeldBy(request.caller) && lease.token == command.token()) {
             answer(request, LeaseVerdict.RELEASED, lease);
-            end(lease, LeaseEnd.RELEASED);
+            if (request.ttlMs == 0) {
+                end(lease, LeaseEnd.RELEASED);
+            } else {
+                lease.isReleased = true;
+                lease.deadlineMs = now + request.ttlMs;
+                event("RENEWED", lease, request.ttlMs);
+            }
         } else {
             answer(request, LeaseVerdict.LEASE_LOST, lease);
         }
@@ -217,6 +224,11 @@ final class PlainLeaseTable implements LeaseLaw {
             final long left = lease.deadlineMs - now;
             answers.onDescribed(command, lease.holder.id, lease.token, lease.ttlMs, left, lease.queue.size());
         }
+    }
+
+    /** Returns when the last lease of a name ended, or null if none has. */
+    Long lastEndMs(final String name) {
+        return endsMs.get(name);
     }
 
     @Override
@@ -402,6 +414,9 @@ final class PlainLeaseTable implements LeaseLaw {
                 && (command.ttlMs() < 50 || command.ttlMs() > 86_400_000)) {
             return LeaseVerdict.TTL_OUT_OF_RANGE;
         }
+        if (verb.equals("release") && (command.ttlMs() < 0 || command.ttlMs() > 86_400_000)) {
+            return LeaseVerdict.TTL_OUT_OF_RANGE;
+        }
         if (verb.equals("acquire") && (command.waitMs() < 0 || command.waitMs() > 86_400_000)) {
             return LeaseVerdict.WAIT_OUT_OF_RANGE;
         }
@@ -446,12 +461,13 @@ final class PlainLeaseTable implements LeaseLaw {
 
     private void endIfOver(final Held lease) {
         if (lease != null && lease.deadlineMs <= now) {
-            end(lease, LeaseEnd.EXPIRED);
+            end(lease, lease.isReleased ? LeaseEnd.RELEASED : LeaseEnd.EXPIRED);
         }
     }
 
     private void end(final Held lease, final LeaseEnd end) {
         event(end.toString(), lease, 0);
+        endsMs.put(lease.name, Math.min(now, lease.deadlineMs));
         final Caller holder = lease.holder;
         holder.ended.put(lease.token, end);
         if (holder.ended.size() > LeaseLimits.ENDS_PER_CLIENT) {
@@ -517,7 +533,7 @@ final class PlainLeaseTable implements LeaseLaw {
                 .orElse(null);
         if (over != null) {
             if (over.queue.isEmpty() || !isPassedOver(over)) {
-                end(over, LeaseEnd.EXPIRED);
+                endIfOver(over);
             }
             return true;
         }
@@ -561,6 +577,12 @@ final class PlainLeaseTable implements LeaseLaw {
         request.end = verdict == LeaseVerdict.LEASE_LOST
                 ? request.caller.ended.getOrDefault(request.about, LeaseEnd.UNKNOWN)
                 : LeaseEnd.UNKNOWN;
+        if (verdict == LeaseVerdict.LEASE_LOST
+                && request.token == request.about
+                && lease != null
+                && lease.holder == request.caller) {
+            request.end = LeaseEnd.RELEASED;
+        }
         request.answeredTtlMs = lease == null ? 0 : lease.ttlMs;
         request.deadlineMs = lease == null ? 0 : lease.deadlineMs;
         final Caller caller = request.caller;
@@ -582,7 +604,10 @@ final class PlainLeaseTable implements LeaseLaw {
         final long ttlMs = asked.answeredTtlMs;
         final Held lease = leases.get(asked.name);
         final boolean lives = lease != null && lease.token == asked.token;
-        final long remainingMs = lives ? Math.max(0, asked.deadlineMs - now) : 0;
+        long remainingMs = lives ? Math.max(0, asked.deadlineMs - now) : 0;
+        if (remainingMs > 0 && lease.isReleased) {
+            remainingMs = asked.verdict == LeaseVerdict.DENIED ? Math.max(0, lease.deadlineMs - now) : 0;
+        }
         switch (asked.verdict) {
             case GRANTED -> answers.onGranted(client, asked.id, asked.token, ttlMs, remainingMs, name, 0, length);
             case RENEWED -> answers.onRenewed(client, asked.id, asked.token, ttlMs, remainingMs, name, 0, length);

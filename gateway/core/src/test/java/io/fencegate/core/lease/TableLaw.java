@@ -6,6 +6,7 @@ import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LeaseVisitor;
@@ -64,6 +65,16 @@ final class TableLaw implements LeaseLaw {
         state.table().describe(command, logTimeMs);
     }
 
+    LastEnd lastEnd(final DecodedCommand command, final long logTimeMs) {
+        return state.table().activeLeases().recentEnds().of(command, logTimeMs);
+    }
+
+    /** A snapshot is taken at the time of the log clock. */
+    TableLaw at(final long logTimeMs) {
+        state.clock().restore(0, logTimeMs, logTimeMs);
+        return this;
+    }
+
     @Override
     public void watch(final DecodedCommand command, final long sessionId) {
         state.table().watch(command, sessionId);
@@ -117,7 +128,7 @@ final class TableLaw implements LeaseLaw {
     }
 
     @Override
-    public LeaseLaw snapshotAndRestore() {
+    public TableLaw snapshotAndRestore() {
         final TableLaw copy = new TableLaw(limits, answers);
         state.visit(copy.state.restorer());
         assertEquals(StateText.of(state), StateText.of(copy.state));

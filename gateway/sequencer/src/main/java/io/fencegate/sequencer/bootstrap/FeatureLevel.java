@@ -30,11 +30,14 @@ public final class FeatureLevel {
     /** The sequencer records which journal serves each partition. */
     public static final int JOURNAL_REGISTRY = 4;
 
+    /** A holder can release at a later time, and ask when the previous lease ended. */
+    public static final int TIMED_RELEASE = 5;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = JOURNAL_REGISTRY;
+    public static final int SUPPORTED = TIMED_RELEASE;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
-    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3};
 
     /** Greater than every tick timer ID. The IDs of a {@link BootstrapTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

@@ -7,6 +7,7 @@ import io.fencegate.codecs.wire.FloorKeptEncoder;
 import io.fencegate.codecs.wire.FloorRaisedEncoder;
 import io.fencegate.codecs.wire.GrantedEncoder;
 import io.fencegate.codecs.wire.KeysEncoder;
+import io.fencegate.codecs.wire.LastEndEncoder;
 import io.fencegate.codecs.wire.LeaseRefusedEncoder;
 import io.fencegate.codecs.wire.LimitsEncoder;
 import io.fencegate.codecs.wire.QueuedEncoder;
@@ -20,6 +21,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.util.List;
@@ -45,6 +47,7 @@ public final class EgressPublisher {
     private final WaitCancelledEncoder cancelled = new WaitCancelledEncoder();
     private final RevokedEncoder revoked = new RevokedEncoder();
     private final DescribedEncoder described = new DescribedEncoder();
+    private final LastEndEncoder lastEnd = new LastEndEncoder();
     private final UnwatchedEncoder unwatched = new UnwatchedEncoder();
     private final FloorRaisedEncoder floorRaised = new FloorRaisedEncoder();
     private final FloorKeptEncoder floorKept = new FloorKeptEncoder();
@@ -123,6 +126,17 @@ public final class EgressPublisher {
                 .ttlMs(ttlMs)
                 .remainingMs(remainingMs);
         return out.send(session, renewed.encodedLength());
+    }
+
+    /** Sends a {@code LastEnd}. */
+    public boolean onLastEnd(
+            final ClientSession session, final long clientId, final long requestId, final LastEnd end) {
+        lastEnd.wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId)
+                .agoMs(end.agoMs())
+                .exact((short) (end.isExact() ? 1 : 0));
+        return out.send(session, lastEnd.encodedLength());
     }
 
     /** Sends a {@code Released}. */

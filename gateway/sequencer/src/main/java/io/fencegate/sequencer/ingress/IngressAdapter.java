@@ -12,6 +12,7 @@ import io.fencegate.codecs.wire.DescribeAccessDecoder;
 import io.fencegate.codecs.wire.DescribeDecoder;
 import io.fencegate.codecs.wire.DescribeJournalsDecoder;
 import io.fencegate.codecs.wire.DescribeKeysDecoder;
+import io.fencegate.codecs.wire.DescribeLastEndDecoder;
 import io.fencegate.codecs.wire.DescribeLimitsDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.ListLeasesDecoder;
@@ -19,6 +20,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.RaiseFloorDecoder;
 import io.fencegate.codecs.wire.ReleaseDecoder;
+import io.fencegate.codecs.wire.ReleaseLaterDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.RevokeDecoder;
 import io.fencegate.codecs.wire.UnwatchDecoder;
@@ -57,6 +59,8 @@ public final class IngressAdapter {
     private final AcquireDecoder acquire = new AcquireDecoder();
     private final RenewDecoder renew = new RenewDecoder();
     private final ReleaseDecoder release = new ReleaseDecoder();
+    private final ReleaseLaterDecoder releaseLater = new ReleaseLaterDecoder();
+    private final DescribeLastEndDecoder describeLastEnd = new DescribeLastEndDecoder();
     private final ListLeasesDecoder listLeases = new ListLeasesDecoder();
     private final CancelWaitDecoder cancelWait = new CancelWaitDecoder();
     private final RevokeDecoder revoke = new RevokeDecoder();
@@ -107,6 +111,8 @@ public final class IngressAdapter {
             case AcquireDecoder.TEMPLATE_ID -> onAcquire(buffer, offset, end);
             case RenewDecoder.TEMPLATE_ID -> onRenew(buffer, offset, end);
             case ReleaseDecoder.TEMPLATE_ID -> onRelease(buffer, offset, end);
+            case ReleaseLaterDecoder.TEMPLATE_ID -> onReleaseLater(buffer, offset, end);
+            case DescribeLastEndDecoder.TEMPLATE_ID -> onDescribeLastEnd(buffer, offset, end);
             case ListLeasesDecoder.TEMPLATE_ID -> onListLeases(buffer, offset, end);
             case CancelWaitDecoder.TEMPLATE_ID -> onCancelWait(buffer, offset, end);
             case RevokeDecoder.TEMPLATE_ID -> onRevoke(buffer, offset, end);
@@ -160,6 +166,31 @@ public final class IngressAdapter {
         command.from(release.clientId(), release.requestId()).arguments(release.token(), 0, 0);
         if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRelease(command);
+        }
+    }
+
+    private void onReleaseLater(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (!checkBlock(buffer, block, ReleaseLaterDecoder.BLOCK_LENGTH, end)) {
+            return;
+        }
+        releaseLater.wrap(buffer, block, header.blockLength(), header.version());
+        command.from(releaseLater.clientId(), releaseLater.requestId())
+                .arguments(releaseLater.token(), releaseLater.delayMs(), 0);
+        if (readLastName(buffer, block + header.blockLength(), end)) {
+            handler.onRelease(command);
+        }
+    }
+
+    private void onDescribeLastEnd(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (!checkBlock(buffer, block, DescribeLastEndDecoder.BLOCK_LENGTH, end)) {
+            return;
+        }
+        describeLastEnd.wrap(buffer, block, header.blockLength(), header.version());
+        command.from(describeLastEnd.clientId(), describeLastEnd.requestId());
+        if (readLastName(buffer, block + header.blockLength(), end)) {
+            handler.onDescribeLastEnd(command);
         }
     }
 

@@ -21,7 +21,7 @@ public interface LeaseCommandHandler {
     /** Extends a lease. The command has a token and a TTL. */
     void onRenew(DecodedCommand command);
 
-    /** Ends the client's own lease. The command has a token. */
+    /** Ends the client's own lease. The command has a token, and as its TTL a delay or 0. */
     void onRelease(DecodedCommand command);
 
     /** Cancels a wait. The command has the request ID of the acquire. */
@@ -87,6 +87,11 @@ public interface LeaseCommandHandler {
      */
     default void onIdentify(final long clientId, final long requestId, final Label label) {
         onMalformed(clientId, requestId);
+    }
+
+    /** Asks when a resource's last lease ended. The command has only a name. By default this is refused. */
+    default void onDescribeLastEnd(final DecodedCommand command) {
+        onMalformed(command.clientId(), command.requestId());
     }
 
     /** Registers or forgets a journal. By default this is refused, as in releases without the registry. */

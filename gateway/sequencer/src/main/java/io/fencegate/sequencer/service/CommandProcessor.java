@@ -11,6 +11,7 @@ import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.core.registry.JournalChange;
@@ -139,6 +140,17 @@ final class CommandProcessor implements LeaseCommandHandler {
     public void onDescribe(final DecodedCommand command) {
         if (tryStart(command)) {
             table.describe(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onDescribeLastEnd(final DecodedCommand command) {
+        if (tryStart(command)) {
+            final LastEnd end = table.lastEnd(command, logTimeMs);
+            if (end != null) {
+                responses.onLastEnd(session, command.clientId(), command.requestId(), end);
+            }
             responses.onCommandEnd();
         }
     }

@@ -5,6 +5,7 @@ import io.aeron.cluster.service.Cluster;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
@@ -78,6 +79,10 @@ final class ResponseRouter implements LeaseResponseSink {
     /** Sends the lease table's limits, in response to a query or a change. */
     void onLimits(final ClientSession session, final long clientId, final long requestId, final LiveLimits limits) {
         counters.onSent(egress.onLimits(session, clientId, requestId, limits));
+    }
+
+    void onLastEnd(final ClientSession session, final long clientId, final long requestId, final LastEnd end) {
+        counters.onSent(egress.onLastEnd(session, clientId, requestId, end));
     }
 
     @Override

@@ -139,7 +139,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             throw new IllegalStateException("the cluster's time unit must be milliseconds: timeUnit=" + timeUnit);
         }
         tokens.onTerm(leadershipTermId);
-        clock.advance(leadershipTermId, timestamp);
+        table.onClock(timestamp, clock.advance(leadershipTermId, timestamp));
         watches.onNewTerm();
         keys.onNewTerm(cluster, timestamp);
         bootstrap.onNewTerm(cluster, timestamp);
@@ -337,7 +337,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     /** Advances log time, as every log entry must, and returns it. */
     private long advance(final long timestamp) {
         counters.onApplied(cluster.logPosition());
-        return clock.advance(tokens.leadershipTermId(), timestamp);
+        table.onClock(timestamp, clock.advance(tokens.leadershipTermId(), timestamp));
+        return clock.logTimeMs();
     }
 
     private boolean isConnected(final long clientId) {

@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.GrantedDecoder;
 import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.codecs.wire.JournalsDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
+import io.fencegate.codecs.wire.LastEndDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
 import io.fencegate.codecs.wire.LeasesDecoder;
@@ -415,6 +416,10 @@ final class ServiceRig {
                                 + one.journalId() + "@" + one.location()));
                 yield RegistryOutcome.ofCode(d.outcome()) + " " + journals + " complete=" + d.complete() + " more="
                         + d.more();
+            }
+            case LastEndDecoder.TEMPLATE_ID -> {
+                final LastEndDecoder d = new LastEndDecoder().wrapAndApplyHeader(in, offset, h);
+                yield "LastEnd ago=" + d.agoMs() + " exact=" + d.exact();
             }
             case AccessDecoder.TEMPLATE_ID -> access(new AccessDecoder().wrapAndApplyHeader(in, offset, h));
             case HolderIdentityDecoder.TEMPLATE_ID -> {

@@ -63,6 +63,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private long clientId;
     private long ttlMs;
     private long waitMs;
+    private long releaseDelayMs;
     private boolean isCancelled;
     private boolean isAbandoned;
     private boolean isShared;
@@ -160,7 +161,13 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Starts to release a lease. */
     public void release(final Grant held, final long realNs) {
+        release(held, 0, realNs);
+    }
+
+    /** Starts to release a lease after a delay, which the sequencer keeps. Below feature level 5 that is refused. */
+    public void release(final Grant held, final long delayMs, final long realNs) {
         start(State.RELEASING, held, realNs);
+        releaseDelayMs = delayMs;
         work();
     }
 
@@ -302,7 +309,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             if (!engine.tryAdmit(this, LeaseEngine.Priority.CLEAN_UP)) {
                 return 0;
             }
-            release = LeaseCommand.release(engine.requestIds().next(), grant);
+            release = LeaseCommand.release(engine.requestIds().next(), grant, releaseDelayMs);
             startCommand(release);
             return 1;
         }

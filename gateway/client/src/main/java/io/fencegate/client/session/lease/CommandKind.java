@@ -6,7 +6,7 @@ public enum CommandKind {
     ACQUIRE,
     /** Extends a lease. */
     RENEW,
-    /** Ends the caller's own lease. */
+    /** Ends the caller's own lease, now or after a delay. */
     RELEASE,
     /** Lists a page of the live leases. */
     LIST,
@@ -37,5 +37,7 @@ public enum CommandKind {
     /** Lists a page of the registered journals. */
     DESCRIBE_JOURNALS,
     /** Registers or forgets a journal. */
-    CHANGE_JOURNALS
+    CHANGE_JOURNALS,
+    /** Returns when the last lease of a resource ended. */
+    DESCRIBE_LAST_END
 }

@@ -5,6 +5,7 @@ import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.registry.RegistryPage;
 import java.util.List;
 
@@ -38,6 +39,7 @@ public final class LeaseAnswer {
         private long revision;
         private long termOffset;
         private LeaseState state;
+        private LastEnd lastEnd;
         private LiveKeys keys;
         private SequencerLimits limits;
         private RegistryPage journals;
@@ -117,6 +119,11 @@ public final class LeaseAnswer {
         complete(null);
         ownDetails().page = leases;
         ownDetails().pageLast = last;
+    }
+
+    public void onLastEnd(final LastEnd described) {
+        complete(null);
+        ownDetails().lastEnd = described;
     }
 
     public void onDescribed(final LeaseState described) {
@@ -269,6 +276,10 @@ public final class LeaseAnswer {
     /** {@return the described or revoked lease} */
     public LeaseState state() {
         return details.state;
+    }
+
+    public LastEnd lastEnd() {
+        return details.lastEnd;
     }
 
     public LiveKeys keys() {

@@ -86,8 +86,20 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     /** Releases a lease, as its holder. */
     public static LeaseCommand release(final long requestId, final Grant grant) {
-        return new LeaseCommand(
+        return release(requestId, grant, 0);
+    }
+
+    /** Releases a lease after a delay. Below feature level 5, any delay but 0 gets {@code MALFORMED}. */
+    public static LeaseCommand release(final long requestId, final Grant grant, final long delayMs) {
+        final LeaseCommand command = new LeaseCommand(
                 CommandKind.RELEASE, grant.clientId(), requestId, grant.resource(), grant.token(), 0, 0);
+        command.referredId = delayMs;
+        return command;
+    }
+
+    /** Asks when the lease before a grant ended. Below feature level 5 it gets {@code MALFORMED}. */
+    public static LeaseCommand describeLastEnd(final long requestId, final Grant grant) {
+        return new LeaseCommand(CommandKind.DESCRIBE_LAST_END, grant.clientId(), requestId, grant.resource());
     }
 
     /** Lists the leases whose names have a prefix and sort after a name. Either may be empty. */
@@ -218,6 +230,11 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     public long waitMs() {
         return waitMs;
+    }
+
+    /** {@return the delay of a release} */
+    public long delayMs() {
+        return referredId;
     }
 
     /** {@return the request ID of the wait or watch to end} */
