@@ -12,6 +12,7 @@ import io.fencegate.client.session.writer.WriterLife;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
@@ -89,11 +90,11 @@ final class Holding implements LeaseMachine.Listener {
         lease.cancel();
     }
 
-    void release() {
+    void release(final long delayMs) {
         if (grant != null && operation == LeaseMachine.State.IDLE) {
             onReleaseCalled();
             operation = LeaseMachine.State.RELEASING;
-            lease.release(grant, client.realNs());
+            lease.release(grant, delayMs, client.realNs());
         }
     }
 
@@ -162,6 +163,10 @@ final class Holding implements LeaseMachine.Listener {
             default -> {
                 onReleaseEnded(lease.command());
                 isLost = true;
+                if (lease.response().verdict() == LeaseVerdict.MALFORMED
+                        && lease.command().delayMs() > 0) {
+                    release(0);
+                }
             }
         }
         if (lease.state() == LeaseMachine.State.GRANTED) {

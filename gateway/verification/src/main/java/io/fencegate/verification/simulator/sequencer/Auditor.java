@@ -6,6 +6,10 @@ import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorDecoder;
+import io.fencegate.codecs.wire.ReleaseLaterDecoder;
+import io.fencegate.codecs.wire.ReleasedDecoder;
+import io.fencegate.codecs.wire.RenewDecoder;
+import io.fencegate.codecs.wire.RenewedDecoder;
 import io.fencegate.codecs.wire.RevokedDecoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.codecs.wire.WatchingDecoder;
@@ -49,6 +53,9 @@ final class Auditor {
     private final Set<String> issued = new HashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder granted = new GrantedDecoder();
+    private final RenewedDecoder renewed = new RenewedDecoder();
+    private final RenewDecoder renew = new RenewDecoder();
+    private final ReleaseLaterDecoder releaseLater = new ReleaseLaterDecoder();
     private final RevokedDecoder revoked = new RevokedDecoder();
     private final LeaseEventDecoder event = new LeaseEventDecoder();
     private final WatchingDecoder watching = new WatchingDecoder();
@@ -122,8 +129,16 @@ final class Auditor {
         switch (header.templateId()) {
             case GrantedDecoder.TEMPLATE_ID -> {
                 granted.wrapAndApplyHeader(buffer, 0, header);
-                issued(granted.token(), granted.clientId(), granted.resource(), "");
+                final String resource = granted.resource();
+                issued(granted.token(), granted.clientId(), resource, "");
+                times.onConfirmed(resource, granted.token(), granted.remainingMs());
             }
+            case RenewedDecoder.TEMPLATE_ID -> {
+                renewed.wrapAndApplyHeader(buffer, 0, header);
+                renew.wrapAndApplyHeader(new UnsafeBuffer(entry.message()), 0, header);
+                times.onConfirmed(renew.resource(), renewed.token(), renewed.remainingMs());
+            }
+            case ReleasedDecoder.TEMPLATE_ID -> onReleased(new UnsafeBuffer(entry.message()));
             case RevokedDecoder.TEMPLATE_ID -> {
                 revoked.wrapAndApplyHeader(buffer, 0, header);
                 issued(revoked.token(), revoked.clientId(), revoked.resource(), LeaseVerdict.REVOKED.name());
@@ -148,6 +163,13 @@ final class Auditor {
         }
     }
 
+    private void onReleased(final UnsafeBuffer command) {
+        if (header.wrap(command, 0).templateId() == ReleaseLaterDecoder.TEMPLATE_ID) {
+            releaseLater.wrapAndApplyHeader(command, 0, header);
+            times.onReleasedLater(releaseLater.resource(), releaseLater.token(), releaseLater.delayMs());
+        }
+    }
+
     /** Said again, it is nothing new. */
     private void raised(final int position, final long termOffset, final UnsafeBuffer command) {
         if (!floors.isEmpty() && floors.lastEntry().getValue() >= termOffset) {
@@ -167,7 +189,7 @@ final class Auditor {
         issued(token, holder, resource, "");
         switch (kind) {
             case GRANTED, RENEWED -> times.onRuns(resource, token, remainingMs);
-            default -> times.onEnded(resource, token, kind == LeaseEventKind.EXPIRED);
+            default -> times.onEnded(resource, token, kind);
         }
         switch (kind) {
             case RELEASED, EXPIRED, REVOKED -> ended(token, holder, resource, kind.name());

@@ -1,12 +1,16 @@
 package io.fencegate.verification.simulator.sequencer;
 
+import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.Token;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Reckons a second time how long leases last: in the log's time, which neither a new term nor a clock that jumps moves by
- * more than one step. No lease may expire before its time, nor outlive it while the sequencer ticks.
+ * more than one step. No lease may expire before its time, nor outlive it while the sequencer ticks. After a release
+ * with a delay, nothing but a revocation changes the lease's end, and its holder is never told that it has time left.
  *
  * <p>One thread.
  */
@@ -16,6 +20,7 @@ final class LeaseTimes {
     private static final long NO_TERM = -1;
 
     private final Map<String, Run> runs = new TreeMap<>();
+    private final Set<Long> releasedTokens = new HashSet<>();
     private long term = NO_TERM;
     private long timestampMs;
     private long logTimeMs;
@@ -28,6 +33,7 @@ final class LeaseTimes {
         private final long token;
         private final long deadlineMs;
         private int ticksOver;
+        private boolean isReleased;
 
         Run(final long token, final long deadlineMs) {
             this.token = token;
@@ -75,12 +81,38 @@ final class LeaseTimes {
     }
 
     void onRuns(final String resource, final long token, final long remainingMs) {
-        runs.put(resource, new Run(token, logTimeMs + remainingMs));
+        final Run run = runs.get(resource);
+        if (run == null || run.token != token || !run.isReleased) {
+            runs.put(resource, new Run(token, logTimeMs + remainingMs));
+        } else if (logTimeMs + remainingMs != run.deadlineMs) {
+            say("the end of a released lease has moved", resource, run);
+        }
     }
 
-    void onEnded(final String resource, final long token, final boolean isExpired) {
+    /** A release with a delay has succeeded. Its repeats change nothing. */
+    void onReleasedLater(final String resource, final long token, final long delayMs) {
+        final Run run = runs.get(resource);
+        if (releasedTokens.add(token) && run != null && run.token == token) {
+            final Run released = new Run(token, logTimeMs + delayMs);
+            released.isReleased = true;
+            runs.put(resource, released);
+        }
+    }
+
+    /** A holder is told how much time its lease has left. */
+    void onConfirmed(final String resource, final long token, final long remainingMs) {
+        final Run run = runs.get(resource);
+        if (run != null && run.token == token && run.isReleased && remainingMs > 0) {
+            say("a released lease is confirmed to its holder", resource, run);
+        }
+    }
+
+    void onEnded(final String resource, final long token, final LeaseEventKind kind) {
         final Run run = runs.remove(resource);
-        if (isExpired && run != null && run.token == token && logTimeMs < run.deadlineMs) {
+        if (run == null || run.token != token || kind == LeaseEventKind.REVOKED || logTimeMs >= run.deadlineMs) {
+            return;
+        }
+        if (kind == LeaseEventKind.EXPIRED || run.isReleased) {
             say("a lease expires before its time", resource, run);
         }
     }
