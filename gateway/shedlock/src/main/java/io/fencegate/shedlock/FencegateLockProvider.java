@@ -20,7 +20,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * }</pre>
  *
  * <p>Both durations count from the grant, so the hosts' wall clocks do not matter. {@code lockAtMostFor} is rounded up
- * to 50 ms, and may be at most 24 h. An extension never shortens either duration.
+ * to 50 ms, and may be at most 24 h. An extension never shortens either duration. A job that still runs when the
+ * connection is closed keeps its lock, and may write, extend and unlock.
  *
  * <p>Thread-safe. Any thread may extend or unlock a lock.
  */
@@ -31,7 +32,7 @@ public final class FencegateLockProvider implements ExtensibleLockProvider {
     /**
      * Creates a provider that uses each lock's name as its resource name.
      *
-     * @param connection a connection to the sequencer, which the caller closes after its scheduler
+     * @param connection a connection to the sequencer, which the caller closes
      */
     public FencegateLockProvider(final FencegateConnection connection) {
         this(connection, "");
@@ -40,7 +41,7 @@ public final class FencegateLockProvider implements ExtensibleLockProvider {
     /**
      * Creates a provider whose resource names have a prefix.
      *
-     * @param connection a connection to the sequencer, which the caller closes after its scheduler
+     * @param connection a connection to the sequencer, which the caller closes
      * @param prefix put before each lock's name, such as {@code jobs/}
      */
     public FencegateLockProvider(final FencegateConnection connection, final String prefix) {
@@ -81,9 +82,9 @@ public final class FencegateLockProvider implements ExtensibleLockProvider {
     }
 
     /**
-     * Acquires the lock if it is free.
+     * Acquires the lock if it is free. It waits for the servers for up to the connection's timeout.
      *
-     * @return the lock; empty only if it is held, by this process or another
+     * @return the lock; empty only if it was held during the call, by this process or another
      * @throws NotReachableException if a server does not respond in time, or the thread is interrupted
      * @throws IllegalArgumentException if the name is invalid, or {@code lockAtMostFor} is above 24 h
      */
@@ -93,7 +94,7 @@ public final class FencegateLockProvider implements ExtensibleLockProvider {
         try {
             return connection
                     .mutex(prefix + name, JobLock.ttl(name, configuration.getLockAtMostFor()))
-                    .withoutRenewal()
+                    .forJob()
                     .withMinimumHold(configuration.getLockAtLeastFor())
                     .tryAcquire(Duration.ZERO)
                     .map(held -> JobLock.register(name, held));

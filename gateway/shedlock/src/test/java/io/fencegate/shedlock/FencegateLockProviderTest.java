@@ -11,15 +11,19 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
@@ -148,6 +152,55 @@ class FencegateLockProviderTest {
             awaitLock(other, "jobs/inner").unlock();
         }));
         assertThrows(IllegalStateException.class, FencegateLockProvider::held);
+    }
+
+    @Test
+    void aHandleEndsWithItsUnlockOrItsExtension() {
+        final SimpleLock first =
+                one.lock(config("handles", HOUR, Duration.ZERO)).orElseThrow();
+        final SimpleLock second = first.extend(HOUR, Duration.ZERO).orElseThrow();
+        assertThrows(IllegalStateException.class, () -> first.extend(HOUR, Duration.ZERO));
+        assertThrows(IllegalStateException.class, first::unlock);
+        second.unlock();
+        assertThrows(IllegalStateException.class, () -> second.extend(HOUR, Duration.ZERO));
+    }
+
+    @Test
+    void anUnlockedLockIsFreeAtOnceAndThreadsExcludeEachOther() {
+        final LockConfiguration shared = config("shared", HOUR, Duration.ZERO);
+        for (final LockProvider next : List.of(one, one, other, other, one)) {
+            assertTrue(run(next, shared, () -> assertEquals(Optional.empty(), other.lock(shared))));
+        }
+        final AtomicInteger running = new AtomicInteger();
+        final Runnable job = () -> {
+            assertEquals(1, running.incrementAndGet());
+            FencegateLockProvider.held().write(RECORD);
+            running.decrementAndGet();
+        };
+        Stream.of(one, one, other, other)
+                .map(provider -> CompletableFuture.runAsync(
+                        () -> {
+                            for (int i = 0; i < 10; i++) {
+                                Await.until(() -> run(provider, shared, job));
+                            }
+                        },
+                        task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void aJobKeepsItsLockThroughAShutdownAndThenOnlyForLockAtLeastFor() {
+        final FencegateConnection gate = fencegate.connect();
+        final long startNs = System.nanoTime();
+        assertTrue(run(new FencegateLockProvider(gate), config("shutdown", HOUR, Duration.ZERO), () -> {
+            gate.close();
+            assertEquals(Optional.empty(), other.lock(config("shutdown", HOUR, Duration.ZERO)));
+            LockExtender.extendActiveLock(HOUR, BRIEF);
+        }));
+
+        awaitLock(other, "shutdown").unlock();
+        assertTrue(System.nanoTime() - startNs >= BRIEF.toNanos());
     }
 
     @Test

@@ -37,11 +37,14 @@ public final class FencedMutex {
 
     /**
      * Returns a mutex that stays taken for a minimum time from each grant, so that a job that several hosts start at
-     * slightly different times runs once. Closing the {@link HeldLock} earlier ends its writes and returns; the
-     * connection releases the lease when the minimum has passed. Until then nobody gets the lock, not even this connection.
+     * slightly different times runs once. Closing the {@link HeldLock} earlier ends its writes, and the sequencer frees
+     * the lock when the minimum has passed. Until then nobody gets it, not even this connection.
      *
-     * <p>A crash, a closed connection or a sequencer failover never shortens the minimum. If the connection cannot release
-     * the lease, it expires after the minimum or one TTL after its last renewal, whichever is later.
+     * <p>A crash, a closed connection or a sequencer failover never shortens the minimum. If the process dies before it
+     * closes the handle, the lease expires after the minimum or one TTL after its last renewal, whichever is later.
+     *
+     * <p>{@link #tryAcquire} with a wait of zero waits for the servers for up to the connection's timeout. If the grant
+     * comes late and the lock was held meanwhile, the result is empty, because another host has run the tick.
      *
      * @param minimum 0 to 24 h; it may exceed the TTL
      * @return a new object for the same lock; this one is unchanged
@@ -66,6 +69,20 @@ public final class FencedMutex {
     }
 
     /**
+     * Returns a mutex for a job that cannot be stopped. Its leases are {@linkplain #withoutRenewal() not renewed}, and
+     * only closing the {@link HeldLock} frees one before its TTL has passed. Closing the connection does not: the job may
+     * still write, extend and unlock. {@link #tryAcquire} with a wait of zero waits for the servers for up to the
+     * connection's timeout.
+     *
+     * @return a new object for the same lock; this one is unchanged
+     * @throws UnsupportedOperationException if the connection uses an external lock service
+     */
+    public FencedMutex forJob() {
+        locks.checkSequencer("A job's lease");
+        return new FencedMutex(locks, queries, request.forJob());
+    }
+
+    /**
      * Waits for the lock, also through a sequencer outage.
      *
      * @return a handle that unlocks when it is closed
@@ -77,6 +94,8 @@ public final class FencedMutex {
 
     /**
      * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second.
+     * With a wait of zero, a {@linkplain #withMinimumHold minimum hold time} or {@link #forJob()} raises that second to
+     * the connection's timeout.
      *
      * @param wait the longest wait; zero acquires only a free lock
      * @return a handle that unlocks when it is closed, or empty if the lock stayed taken

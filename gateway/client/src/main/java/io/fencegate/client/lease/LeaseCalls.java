@@ -189,6 +189,22 @@ public final class LeaseCalls implements AutoCloseable {
     }
 
     /**
+     * Gives up a lease, which the sequencer ends after a delay.
+     *
+     * @param grant the lease's grant
+     * @param delayMs up to 24 h
+     * @return false if the sequencer is below feature level 5; the lease is then unchanged
+     */
+    public boolean tryReleaseLater(final Grant grant, final long delayMs) {
+        final LeaseAnswer response = handles.call(LeaseCommand.release(handles.nextRequestId(), grant, delayMs));
+        if (response.verdict() == LeaseVerdict.MALFORMED) {
+            return false;
+        }
+        Refusals.check(grant, response, LeaseVerdict.RELEASED);
+        return true;
+    }
+
+    /**
      * Starts a release.
      *
      * @param grant the lease's grant

@@ -10,10 +10,12 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.engine.TickCheck;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.lease.command.LeaseLimits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * A {@link Tenure} whose lock is a lease from the sequencer, which it acquires and keeps with a {@link LeaseMachine}.
  *
- * <p>The sequencer cannot shorten a lease. So a minimum hold time is a first TTL that covers it, and a delayed release.
+ * <p>A minimum hold time is a first TTL that covers it, and a release with a delay. Below feature level 5 the sequencer
+ * refuses the delay, and this class waits with the release.
  */
 final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long TTL_MIN_MS = 50;
 
-    /** A closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */
+    /** Below feature level 5, a closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */
     private static final long CLOSE_WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The steps of a tenure, in their usual order. */
@@ -58,6 +60,14 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private long resumeNs;
     private long minimumEndNs;
     private boolean hasMinimum;
+
+    /** Whether the sequencer has refused a delay. A closing connection tries once more, as the level may have risen. */
+    private boolean isDelayRefused;
+
+    private boolean wasClosedAtRefusal;
+
+    /** Null unless the waiter makes a single attempt with a minimum hold time. */
+    private TickCheck tick;
 
     /** Whether the lease was delivered without renewal, and so is confirmed until {@link #expiryNs}. */
     private boolean isPlain;
@@ -179,6 +189,8 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         final long confirmedNs = TimeUnit.MILLISECONDS.toNanos(Math.min(ttlMs, lease.remainingMs()));
         isRenewalOverdue = isShort || nowNs - lease.firstSentNs() > confirmedNs / 2;
         minimumEndNs = nowNs + request.minimumHoldNs();
+        final boolean isTick = waiter.isTry && request.minimumHoldNs() > 0;
+        tick = isTick ? new TickCheck(granted, request.minimumHoldNs(), waiter.createdNs, nowNs) : null;
         lease.keep(ttlMs, nowNs);
         open(granted, nowNs);
         return Step.OPENING;
@@ -199,7 +211,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             }
             return Step.RELEASE;
         }
-        if (!isRenewalOverdue && tryDeliver()) {
+        final TickCheck.Result check = checkTick(nowNs);
+        if (waiter.isDone()) {
+            return Step.RELEASE;
+        }
+        if (check == TickCheck.Result.RUN && !isRenewalOverdue && tryDeliver()) {
             return onDelivered();
         }
         if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {
@@ -207,6 +223,19 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return Step.RELEASE;
         }
         return step;
+    }
+
+    /** Ends the wait if the grant came too late for its tick. */
+    private TickCheck.Result checkTick(final long nowNs) {
+        final TickCheck.Result result =
+                tick == null ? TickCheck.Result.RUN : tick.poll(loop.sequencer().engine(), this::wake, nowNs);
+        if (result == TickCheck.Result.TAKEN) {
+            waiter.outage = null;
+            waiter.complete(null);
+        } else if (result == TickCheck.Result.UNKNOWN) {
+            waiter.completeExceptionally(tick.failure());
+        }
+        return result;
     }
 
     private Step onDelivered() {
@@ -233,7 +262,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             checkExtensible();
             final long nowNs = System.nanoTime();
             lease.extend(
-                    Math.max(TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())),
+                    Math.max(LeaseLimits.TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())),
                     TimeUnit.NANOSECONDS.toMillis(expiryNs - nowNs),
                     nowNs);
             extension = result;
@@ -311,14 +340,19 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     private Step startRelease(final long nowNs) {
         dispose();
-        if (hasMinimum && !slot.hasPassed(minimumEndNs, nowNs)) {
+        if (isJobRunning() && !slot.hasPassed(expiryNs, nowNs)) {
+            // The job has lost its lock, but no other run may start before it unlocks or its time is up.
+            return loop.isClosed() ? Step.FINISH : step;
+        }
+        final long delayNs = hasMinimum && !slot.hasPassed(minimumEndNs, nowNs) ? minimumEndNs - nowNs : 0;
+        if (delayNs > 0 && isDelayRefused && wasClosedAtRefusal == loop.isClosed()) {
             onReleased();
-            return loop.isClosed() && minimumEndNs - nowNs > CLOSE_WAIT_MAX_NS ? Step.FINISH : step;
+            return loop.isClosed() && delayNs > CLOSE_WAIT_MAX_NS ? Step.FINISH : step;
         }
         if (loop.isReconnecting()) {
             return step;
         }
-        lease().release(granted, nowNs);
+        lease().release(granted, Math.min(LockRequest.ceilMs(delayNs), LeaseLimits.TTL_MAX_MS), nowNs);
         return Step.RELEASING;
     }
 
@@ -336,6 +370,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         firstReleaseFailure = firstReleaseFailure == null ? failure : firstReleaseFailure;
         if (failure == null || failure instanceof LeaseLostException) {
             return Step.FINISH;
+        }
+        if (isRefusal(failure, LeaseVerdict.MALFORMED) && lease.command().delayMs() > 0) {
+            isDelayRefused = true;
+            wasClosedAtRefusal = loop.isClosed();
+            return Step.RELEASE;
         }
         // A lease that may not be released has to expire before the next tenure can get a new token.
         return isTransient(failure) ? Step.RELEASE : after(leftMaxNs(nowNs) + 2 * RETRY_NS, nowNs, Step.FINISH);
@@ -369,9 +408,11 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     }
 
     private static boolean isTransient(final FencegateException failure) {
-        return failure instanceof NotReachableException
-                || failure instanceof LeaseRefusedException refused
-                        && refused.verdict() == LeaseVerdict.REQUEST_TOO_OLD;
+        return failure instanceof NotReachableException || isRefusal(failure, LeaseVerdict.REQUEST_TOO_OLD);
+    }
+
+    private static boolean isRefusal(final FencegateException failure, final LeaseVerdict verdict) {
+        return failure instanceof LeaseRefusedException refused && refused.verdict() == verdict;
     }
 
     @Override
@@ -395,6 +436,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             }
             case LOST -> {
                 hasMinimum = false;
+                expiryNs = System.nanoTime();
                 lose("its lease expired or was revoked", failure());
             }
             default -> throw new IllegalStateException("event=" + event);
@@ -415,7 +457,17 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     @Override
     boolean isWithinMinimum() {
-        return hasMinimum && minimumEndNs - System.nanoTime() > 0;
+        return hasMinimum && minimumEndNs - System.nanoTime() > 0 || isJobRunning();
+    }
+
+    /** Whether a job has not unlocked, and its lease may still run. */
+    private boolean isJobRunning() {
+        return waiter.request.isJob() && isPlain && holdCount() > 0 && expiryNs - System.nanoTime() > 0;
+    }
+
+    @Override
+    boolean outlivesClose() {
+        return super.outlivesClose() || isJobRunning() && !isLost();
     }
 
     @Override

@@ -10,17 +10,24 @@ import java.util.function.Consumer;
 public final class LockRequest {
     private static final Duration MINIMUM_HOLD_MAX = Duration.ofHours(24);
 
+    private enum Kind {
+        RENEWED,
+        PLAIN,
+        /** A plain lease that only its holder's unlock releases. */
+        JOB
+    }
+
     private final String name;
     private final Duration ttl;
     private final boolean isReentrant;
     private final long minimumHoldNs;
-    private final boolean isRenewed;
+    private final Kind kind;
     private volatile boolean throwsOnOutage;
     private volatile List<Consumer<? super LockLostException>> lossListeners = List.of();
 
     /** A reentrant lock belongs to the calling thread, which may acquire it again. */
     public LockRequest(final String name, final Duration ttl, final boolean isReentrant) {
-        this(name, ttl, isReentrant, 0, true);
+        this(name, ttl, isReentrant, 0, Kind.RENEWED);
     }
 
     private LockRequest(
@@ -28,9 +35,9 @@ public final class LockRequest {
             final Duration ttl,
             final boolean isReentrant,
             final long minimumHoldNs,
-            final boolean isRenewed) {
+            final Kind kind) {
         this.minimumHoldNs = minimumHoldNs;
-        this.isRenewed = isRenewed;
+        this.kind = kind;
         this.name = name;
         this.ttl = ttl;
         this.isReentrant = isReentrant;
@@ -38,16 +45,21 @@ public final class LockRequest {
 
     /** Returns a copy whose leases last at least this long from their grant. */
     public LockRequest withMinimumHold(final Duration minimum) {
-        return copy(checkMinimumHold(minimum).toNanos(), isRenewed);
+        return copy(checkMinimumHold(minimum).toNanos(), kind);
     }
 
     /** Returns a copy whose leases are not renewed. */
     public LockRequest withoutRenewal() {
-        return copy(minimumHoldNs, false);
+        return copy(minimumHoldNs, isJob() ? Kind.JOB : Kind.PLAIN);
     }
 
-    private LockRequest copy(final long minimumNs, final boolean renews) {
-        final LockRequest copy = new LockRequest(name, ttl, isReentrant, minimumNs, renews);
+    /** Returns a copy whose leases are not renewed, and outlive the connection. */
+    public LockRequest forJob() {
+        return copy(minimumHoldNs, Kind.JOB);
+    }
+
+    private LockRequest copy(final long minimumNs, final Kind copyKind) {
+        final LockRequest copy = new LockRequest(name, ttl, isReentrant, minimumNs, copyKind);
         copy.throwsOnOutage = throwsOnOutage;
         copy.lossListeners = lossListeners;
         return copy;
@@ -95,7 +107,16 @@ public final class LockRequest {
     }
 
     boolean isRenewed() {
-        return isRenewed;
+        return kind == Kind.RENEWED;
+    }
+
+    boolean isJob() {
+        return kind == Kind.JOB;
+    }
+
+    /** Whether a failed attempt costs a tick of a schedule. */
+    boolean isScheduled() {
+        return isJob() || minimumHoldNs > 0;
     }
 
     boolean isReentrant() {

@@ -134,7 +134,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return tenure != null && tenure.holdCount() > 0 && !isDisplaced;
     }
 
-    /** The sequencer would grant this client its own lease again, so the slot enforces a minimum hold time itself. */
+    /** Until its release, the sequencer would grant this client its own lease again. */
     private boolean isTaken() {
         return isOwned() || tenure != null && tenure.isWithinMinimum();
     }
@@ -178,6 +178,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         if (isClosing && !outlivesClose()) {
             tenure.lose(ClientLoop.CLOSED, null);
         } else if (isClosing
+                && !tenure.waiter.request.isJob()
                 && hasPassed(closingNs + tenure.waiter.request.ttl().toNanos(), nowNs)) {
             tenure.lose("its leader was still running one TTL after the connection was closed", null);
         }

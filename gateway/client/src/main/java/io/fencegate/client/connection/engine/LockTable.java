@@ -73,7 +73,7 @@ public final class LockTable implements Task {
         try {
             if (!await(waiter, Math.max(waitNs, 0) - (System.nanoTime() - waiter.createdNs))) {
                 updateIfWaiting(waiter, LockSlot::stopWaiting);
-                if (!await(waiter, GRACE_NS)) {
+                if (!await(waiter, graceNs(waiter))) {
                     updateIfWaiting(waiter, LockSlot::giveUp);
                 }
             }
@@ -83,6 +83,11 @@ public final class LockTable implements Task {
             throw failure;
         }
         return outcomeOf(waiter);
+    }
+
+    /** A scheduled job has one attempt per tick, so that attempt gets the connection's whole timeout. */
+    private long graceNs(final Waiter waiter) {
+        return waiter.isTry && waiter.request.isScheduled() ? Math.max(GRACE_NS, loop.timeoutNs()) : GRACE_NS;
     }
 
     /** Withdraws without allocating, or releases what was granted meanwhile. */
@@ -147,7 +152,7 @@ public final class LockTable implements Task {
     private Runnable limitWait(final Waiter waiter, final long waitNs) {
         final Timers.Timer stop = timers.schedule(waitNs, () -> updateIfWaiting(waiter, LockSlot::stopWaiting));
         final Timers.Timer giveUp =
-                timers.scheduleAfter(stop, GRACE_NS, () -> updateIfWaiting(waiter, LockSlot::giveUp));
+                timers.scheduleAfter(stop, graceNs(waiter), () -> updateIfWaiting(waiter, LockSlot::giveUp));
         return () -> {
             timers.cancel(stop);
             timers.cancel(giveUp);
