@@ -147,46 +147,45 @@ class LockTest {
     }
 
     @Test
-    void aMinimumHoldBelowTheTtlEndsWithARelease() throws Exception {
-        try (Spawned lock = lock("brief", "1h", "echo ran", "--hold-at-least", "3s", "--skip-if-held")) {
+    void aMinimumHoldBelowTheTtlIsLeftToTheSequencer() throws Exception {
+        try (Spawned lock = lock("brief", "24h", "echo ran", "--hold-at-least", "1h", "--skip-if-held")) {
             assertEquals("ran", lock.line(), lock.err());
             assertEquals(0, lock.awaitExit(), lock.err());
             assertEquals("", lock.err(), "cron mails any output");
         }
-        assertEquals(0, call("acquire", "brief", "--wait", "0s").exitCode());
+        final String leases = call("leases", "brief", "--json").out();
+        assertTrue(leases.matches("(?s).*\"remainingMs\":3\\d{6}\\b.*"), leases);
     }
 
     @Test
-    void aRevokeDuringTheWaitForTheMinimumLeavesTheProgramsExitCode() throws Exception {
-        try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "10s")) {
-            assertEquals("ran", lock.line(), lock.err());
-            Await.slowlyUntil(() -> waitsForMinimum(lock), () -> "the wait for the minimum");
-            assertEquals(0, call("revoke", "waiting").exitCode());
-
-            assertEquals(7, lock.awaitExit(), lock.err());
-            assertTrue(lock.err().contains("the lease ended after CMD exited"), lock.err());
-            assertTrue(lock.err().contains("end=REVOKED"), lock.err());
+    void anAttemptThatIsDelayedPastAnotherHostsLeaseSkipsTheTick() throws Exception {
+        up.signal("STOP");
+        try (Spawned late = lock("late", "30s", "echo ran", "--hold-at-least", "1s", "--skip-if-held")) {
+            try {
+                late.awaitErr("waiting for the sequencer");
+                late.signal("STOP");
+            } finally {
+                up.signal("CONT");
+            }
+            try {
+                assertEquals(0, call("acquire", "late", "--ttl", "1s").exitCode());
+                Await.slowlyUntil(
+                        () -> !call("leases", "late", "--json").out().contains("remainingMs"), () -> "expiry");
+            } finally {
+                late.signal("CONT");
+            }
+            assertEquals(0, late.awaitExit(), late.err());
+            assertNull(late.line());
+        } finally {
+            up.signal("CONT");
         }
     }
 
-    /** The wait prints nothing, so only the stack shows it. */
-    private static boolean waitsForMinimum(final Spawned lock) throws IOException, InterruptedException {
-        final Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        final Process dump = new ProcessBuilder(jcmd.toString(), Long.toString(lock.pid()), "Thread.print")
-                .redirectErrorStream(true)
-                .start();
-        final String stacks = new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, dump.waitFor(), stacks);
-        return stacks.matches("(?s).*parkNanos\\S*\\s+at \\S+\\.MinimumHold\\..*");
-    }
-
-    /** With these TTLs, the lease is renewed for the minimum, is left to expire, or is released after a wait. */
-    @ParameterizedTest
-    @ValueSource(strings = {"30m", "61m", "2h"})
-    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits(final String ttl) throws Exception {
-        try (Spawned lock = lock("unnoticed-" + ttl, ttl, "echo up; cat", "--hold-at-least", "1h")) {
+    @Test
+    void aMinimumHoldDoesNotHideARevokeBeforeTheProgramExits() throws Exception {
+        try (Spawned lock = lock("unnoticed", "2h", "echo up; cat", "--hold-at-least", "1h")) {
             assertEquals("up", lock.line(), lock.err());
-            assertEquals(0, call("revoke", "unnoticed-" + ttl).exitCode());
+            assertEquals(0, call("revoke", "unnoticed").exitCode());
             lock.endInput();
 
             assertEquals(1, lock.awaitExit(), lock.err());

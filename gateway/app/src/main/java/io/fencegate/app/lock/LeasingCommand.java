@@ -166,6 +166,11 @@ abstract class LeasingCommand extends ClientCommand {
         return ttl;
     }
 
+    /** Returns whether the acquire waits in the queue if another client holds the lease. */
+    final boolean mayWait() {
+        return !waitTime.isZero();
+    }
+
     final Duration timeToLive() {
         return timeToLive;
     }

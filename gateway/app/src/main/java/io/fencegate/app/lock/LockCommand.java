@@ -88,7 +88,7 @@ public final class LockCommand extends LeasingCommand {
             paramLabel = "TIME",
             defaultValue = "0s",
             description = "Keep the lease for this long from its grant, up to 24h, even if CMD exits or fails earlier."
-                    + " If --ttl would outlast that time, this command waits for it before it exits."
+                    + " This command does not wait for that time."
                     + " Default: ${DEFAULT-VALUE}.")
     private String holdAtLeast;
 
@@ -136,6 +136,9 @@ public final class LockCommand extends LeasingCommand {
     @Override
     int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
         minimum.start();
+        if (skipIfHeld && !mayWait() && !minimum.isTickFree(client, lease, () -> release(client, lease))) {
+            return 0;
+        }
         try (ProcessTree tree = new ProcessTree()) {
             final KeptLease kept = keepOpened(client, lease, signals);
             progress().close();
@@ -279,8 +282,10 @@ public final class LockCommand extends LeasingCommand {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        final MinimumHold.Outcome hold = hasEnded ? minimum.holdOn(client, kept, signals) : MinimumHold.Outcome.NONE;
-        if (hasEnded && hold != MinimumHold.Outcome.LEFT_TO_EXPIRE && outcome != ProcessTree.Outcome.SURVIVED) {
+        final boolean mayRelease = hasEnded && outcome != ProcessTree.Outcome.SURVIVED;
+        final MinimumHold.Outcome hold =
+                hasEnded ? minimum.holdOn(client, kept, signals, mayRelease) : MinimumHold.Outcome.NONE;
+        if (mayRelease && hold != MinimumHold.Outcome.LEFT_TO_EXPIRE) {
             release(client, kept);
         } else {
             kept.keeper().close();

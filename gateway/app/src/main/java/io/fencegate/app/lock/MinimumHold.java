@@ -5,14 +5,17 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.lease.Lease;
+import io.fencegate.client.session.engine.LeaseEngine;
+import io.fencegate.client.session.engine.TickCheck;
 import io.fencegate.client.session.lease.LeaseLoss;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Implements {@code --hold-at-least}. A last renewal hands the remaining time to the sequencer. A renewal never shortens
- * a lease, so if the lease would last too long, this waits for the minimum to pass and the caller releases it.
+ * Implements {@code --hold-at-least}. A release with a delay hands the remaining time to the sequencer. Below feature
+ * level 5 a last renewal does that. A renewal never shortens a lease, so if the lease would last too long, this waits for
+ * the minimum to pass and the caller releases it.
  *
  * <p>Runs on the main thread.
  */
@@ -38,6 +41,7 @@ final class MinimumHold {
 
     private final Duration minimum;
     private final Terminal terminal;
+    private final long calledNs = System.nanoTime();
     private long endNs;
 
     MinimumHold(final Duration minimum, final Terminal terminal) {
@@ -50,13 +54,45 @@ final class MinimumHold {
         endNs = System.nanoTime() + minimum.toNanos();
     }
 
-    /** Holds the lease for the rest of the minimum. */
-    Outcome holdOn(final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
+    /**
+     * Checks a grant that came without a wait in the queue, and releases it if another host has or may have run the tick.
+     *
+     * @return whether CMD is to run
+     * @throws io.fencegate.client.error.NotReachableException if that is not known
+     */
+    boolean isTickFree(final FencegateClient client, final Lease lease, final Runnable release) {
+        final TickCheck check = new TickCheck(lease.grant(), minimum.toNanos(), calledNs, System.nanoTime());
+        final LeaseEngine engine = client.leaseCalls().link().engine();
+        TickCheck.Result result = check.poll(engine, null, System.nanoTime());
+        while (result == TickCheck.Result.PENDING) {
+            if (client.poll() == 0) {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+            result = check.poll(engine, null, System.nanoTime());
+        }
+        if (result != TickCheck.Result.RUN) {
+            release.run();
+        }
+        if (result == TickCheck.Result.UNKNOWN) {
+            throw check.failure();
+        }
+        return result == TickCheck.Result.RUN;
+    }
+
+    /** Holds the lease for the rest of the minimum. Unless it {@code mayRelease}, it does not shorten the lease. */
+    Outcome holdOn(
+            final FencegateClient client,
+            final KeptLease kept,
+            final SignalForwarder signals,
+            final boolean mayRelease) {
         if (remainingNs() <= 0 || kept.isLost()) {
             return Outcome.NONE;
         }
         // A running keeper would adopt the short TTL of the renewals below, and warn that the lease is about to expire.
         kept.keeper().close();
+        if (mayRelease && tryReleaseLater(client, kept)) {
+            return kept.isLost() ? Outcome.NONE : Outcome.LEFT_TO_EXPIRE;
+        }
         if (kept.deadlineNs() - endNs > minimum.toNanos() / EXCESS_DIVISOR) {
             confirm(client, kept);
             if (kept.isLost()) {
@@ -82,6 +118,21 @@ final class MinimumHold {
                         + " run CMD too early: resource=" + loss.resource() + " end=" + loss.end());
     }
 
+    /** Returns false only if the sequencer does not know the command. */
+    private boolean tryReleaseLater(final FencegateClient client, final KeptLease kept) {
+        final Lease lease = kept.keeper().lease();
+        try {
+            return client.leaseCalls().tryReleaseLater(lease.grant(), remainingMs());
+        } catch (final LeaseLostException lost) {
+            kept.onLost(lost);
+        } catch (final FencegateException failure) {
+            terminal.printNotice(
+                    "could not pass the rest of --hold-at-least to the sequencer, so the lease may end after"
+                            + " --ttl instead: resource=" + lease.resource() + "; " + failure.getMessage());
+        }
+        return true;
+    }
+
     /** Finds out whether the lease ended while CMD ran, with the shortest renewal. No release follows at once. */
     private static void confirm(final FencegateClient client, final KeptLease kept) {
         try {
@@ -95,7 +146,7 @@ final class MinimumHold {
 
     private void renew(final FencegateClient client, final KeptLease kept) {
         final Lease lease = kept.keeper().lease();
-        final long remainingMs = Math.min(minimum.toMillis(), TimeUnit.NANOSECONDS.toMillis(remainingNs()) + 1);
+        final long remainingMs = remainingMs();
         try {
             client.renew(lease.grant(), Duration.ofMillis(Math.max(TTL_MIN_MS, remainingMs)));
         } catch (final LeaseLostException lost) {
@@ -105,6 +156,10 @@ final class MinimumHold {
                     + " CMD too early: resource=" + lease.resource() + " remainingMs=" + remainingMs + "; "
                     + failure.getMessage());
         }
+    }
+
+    private long remainingMs() {
+        return Math.max(0, Math.min(minimum.toMillis(), TimeUnit.NANOSECONDS.toMillis(remainingNs()) + 1));
     }
 
     private long remainingNs() {
