@@ -444,7 +444,8 @@ public final class FencegateConnection implements AutoCloseable {
      * up after a few seconds, and the leases expire.
      *
      * <p>Leader jobs and candidates are interrupted first, and it waits up to 3 s for them. One that is still running then,
-     * or a job that made this call, keeps its lease and may write until it returns, for at most one more TTL.
+     * or a job that made this call, keeps its lease and may write until it returns, for at most one more TTL. A
+     * lock from {@link FencedMutex#forJob()} is kept until it is closed or its TTL has passed.
      */
     @Override
     public void close() {

@@ -278,7 +278,7 @@ public final class HeldLock implements AutoCloseable {
 
     /**
      * Gives up this hold. The last hold waits for pending writes and releases the lease; if the sequencer does not
-     * respond in time, the release continues in the background. So does a release before the end of a minimum hold time.
+     * respond in time, the release continues in the background. It does not wait for the end of a minimum hold time.
      * A second call does nothing.
      *
      * <p>After the release, the last hold throws the failure of a write that the application has not seen: neither from
