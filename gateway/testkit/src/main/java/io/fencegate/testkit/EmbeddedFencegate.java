@@ -205,7 +205,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
         isClosed = true;
         final boolean wasInterrupted = Thread.interrupted();
         try {
-            CloseHelper.closeAll(() -> CloseHelper.closeAll(connections), servers);
+            CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), servers);
         } finally {
             IoUtil.delete(directory.toFile(), true);
             if (wasInterrupted) {

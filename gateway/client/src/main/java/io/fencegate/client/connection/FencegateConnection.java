@@ -446,11 +446,15 @@ public final class FencegateConnection implements AutoCloseable {
      * <p>Leader jobs and candidates are interrupted first, and it waits up to 3 s for them. One that is still running then,
      * or a job that made this call, keeps its lease and may write until it returns, for at most one more TTL. A
      * lock from {@link FencedMutex#forJob()} is kept until it is closed or its TTL has passed.
+     *
+     * @throws io.fencegate.client.error.FencegateException after closing, what {@link HeldLock#close()} would throw for
+     *     a lock that this thread has acquired and not released
      */
     @Override
     public void close() {
         participants.close();
         loop.close();
+        locks.throwUnseenFailure();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.fencegate.client.error.LockLostException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,6 +40,37 @@ class SuccessorTest {
             assertThrows(LockLostException.class, deleted::read);
             assertFalse(written.isHeld() || deleted.isHeld());
             assertEquals(written.token(), lost.get(30, TimeUnit.SECONDS).token());
+        }
+    }
+
+    @Test
+    void anyResponseWithAHigherTokenEndsTheTenure(
+            final EmbeddedFencegate kit, final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final Map<String, Consumer<String>> requests = Map.of(
+                "last",
+                gate::read,
+                "range",
+                name -> gate.read(name, 0, record -> {}),
+                "list",
+                gate::list,
+                "leader",
+                name -> gate.election(name).leader());
+        for (final String name : requests.keySet()) {
+            final HeldLock held = gate.mutex(name, TTL).acquire();
+            succeed(kit, other, name, successor -> {
+                successor.write(RECORD);
+                assertTrue(held.isHeld(), name);
+                requests.get(name).accept(name);
+                assertFalse(held.isHeld(), name);
+            });
+        }
+        final CompletableFuture<Boolean> isHeldAtRecord = new CompletableFuture<>();
+        final HeldLock held = gate.mutex("followed", TTL).acquire();
+        final Follower follower = gate.follow("followed", 0, record -> isHeldAtRecord.complete(held.isHeld()));
+        try (follower) {
+            succeed(kit, other, "followed", successor -> successor.write(RECORD));
+            assertFalse(isHeldAtRecord.get(30, TimeUnit.SECONDS));
         }
     }
 

@@ -60,6 +60,20 @@ class UnseenFailureTest {
     }
 
     @Test
+    void closingTheConnectionThrowsOnlyForThisThreadsLocks(final EmbeddedFencegate kit, final FencegateConnection other)
+            throws Exception {
+        final FencegateConnection gate = kit.connect();
+        final HeldLock foreign = spawn(gate.mutex("foreign")::acquire).get();
+        foreign.writeIfNextAsync(WRONG_OFFSET, RECORD);
+        gate.mutex("left").acquire().writeIfNextAsync(WRONG_OFFSET, RECORD);
+        assertEquals(
+                "left", assertThrows(OffsetMismatchException.class, gate::close).resource());
+        assertTrue(other.lock("left").tryLock());
+        gate.close();
+        assertThrows(OffsetMismatchException.class, foreign::close);
+    }
+
+    @Test
     void aFailureThatWasSeenIsNotThrownAgain(final FencegateConnection gate) throws Exception {
         try (HeldLock held = gate.mutex("joined").acquire()) {
             assertInstanceOf(OffsetMismatchException.class, failureOf(held.writeIfNextAsync(WRONG_OFFSET, RECORD)));

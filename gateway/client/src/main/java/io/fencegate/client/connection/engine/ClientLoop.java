@@ -57,6 +57,7 @@ public final class ClientLoop {
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
+    private LockTable locks;
     private WindowPool windows;
     private FencegateClient client;
     private FencegateClient replacement;
@@ -186,6 +187,18 @@ public final class ClientLoop {
 
     SequencerLink sequencer() {
         return client.leaseCalls().link();
+    }
+
+    void setLocks(final LockTable table) {
+        locks = table;
+    }
+
+    /** A response to a request from the given time has shown a token of a resource. Needs the mutex. */
+    void onTokenSeen(final String resource, final long token, final long requestedNs) {
+        final Tenure tenure = locks.tenureOf(resource);
+        if (tenure != null) {
+            tenure.onTokenSeen(token, requestedNs);
+        }
     }
 
     WindowPool windows() {

@@ -121,6 +121,11 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         waiter.complete(null);
     }
 
+    /** Returns the current tenure, or null. */
+    Tenure tenure() {
+        return tenure;
+    }
+
     boolean isHeld() {
         return isOwned() && !tenure.isLost();
     }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -50,6 +51,7 @@ public final class LockTable implements Task {
         this.loop = loop;
         this.service = service;
         this.timers = new Timers(loop);
+        loop.setLocks(this);
         loop.add(timers);
         loop.add(this);
     }
@@ -201,6 +203,21 @@ public final class LockTable implements Task {
             final LockSlot slot = all.get(key);
             return slot == null ? null : slot.ownedBy(Thread.currentThread());
         });
+    }
+
+    /** Returns the current tenure of a name, or null. Needs the mutex. */
+    Tenure tenureOf(final String name) {
+        final LockSlot slot = slots.get(name);
+        return slot == null ? null : slot.tenure();
+    }
+
+    /** After a close, throws an unseen failure of a write under a lock that this thread has not unlocked. */
+    public void throwUnseenFailure() {
+        loop.locked(() -> slots.values().stream()
+                        .map(LockSlot::tenure)
+                        .filter(Objects::nonNull)
+                        .toList())
+                .forEach(Tenure::throwUnseenFailureOfOwn);
     }
 
     /** Returns the calling thread's lost tenure that no longer excludes anybody and is not unlocked yet, or null. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Reads records and describes leases for any thread, without blocking the loop. */
 public final class Queries {
@@ -24,7 +25,7 @@ public final class Queries {
     private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
 
     private final QueryQueue<LeaseState> descriptions =
-            new QueryQueue<>("sequencer", (client, name) -> client.offerDescribe(name)::state);
+            new QueryQueue<>("sequencer", (client, name) -> client.offerDescribe(name)::state, LeaseState::token);
 
     public Queries(final ClientLoop loop) {
         this.loop = loop;
@@ -54,8 +55,8 @@ public final class Queries {
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
-                final QueryQueue<LastRecord> queue =
-                        new QueryQueue<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
+                final QueryQueue<LastRecord> queue = new QueryQueue<>(
+                        "gateway", (client, name) -> new PendingRead(client, name)::poll, LastRecord::token);
                 loop.add(queue);
                 return queue;
             });
@@ -69,11 +70,16 @@ public final class Queries {
         private final Deque<Query<T>> queries = new ArrayDeque<>();
         private final String server;
         private final BiFunction<FencegateClient, String, Supplier<T>> start;
+        private final ToLongFunction<T> tokenOf;
         private Supplier<T> running;
 
-        QueryQueue(final String server, final BiFunction<FencegateClient, String, Supplier<T>> start) {
+        QueryQueue(
+                final String server,
+                final BiFunction<FencegateClient, String, Supplier<T>> start,
+                final ToLongFunction<T> tokenOf) {
             this.server = server;
             this.start = start;
+            this.tokenOf = tokenOf;
         }
 
         T call(final String name) {
@@ -105,6 +111,7 @@ public final class Queries {
                 if (response == null) {
                     return false;
                 }
+                loop.onTokenSeen(query.name(), tokenOf.applyAsLong(response), query.createdNs());
                 query.result().complete(response);
             } catch (final FencegateException | IllegalStateException failure) {
                 query.result().completeExceptionally(failure);

@@ -36,6 +36,7 @@ public final class SharedFeed implements RecordFeed {
 
     private volatile boolean isPolled;
     private long deliveredNs = System.nanoTime() - LINGER_NS;
+    private long tokenSeen;
     private Runnable consumer;
     private volatile LongSupplier handledCount;
     private Thread waiter;
@@ -209,6 +210,11 @@ public final class SharedFeed implements RecordFeed {
     }
 
     private void onChange() {
+        // Once, on receipt: a record that has waited in the queue may be from a journal that was replaced since.
+        if (cursor.records().tokenNewest() != tokenSeen) {
+            tokenSeen = cursor.records().tokenNewest();
+            loop.onTokenSeen(request.resource(), tokenSeen, System.nanoTime());
+        }
         hasNews = isReady();
         if (waiter != null || hasNews && !isPolled) {
             owner.onRecords();

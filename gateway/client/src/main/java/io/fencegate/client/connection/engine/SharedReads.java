@@ -190,6 +190,7 @@ public final class SharedReads implements Task {
     /** A listing that a caller waits for. */
     private final class Listing {
         private final CompletableFuture<List<ResourceInfo>> result = new CompletableFuture<>();
+        private final long createdNs = System.nanoTime();
         private final PendingList pages;
         private long responses;
         private long progressNs = System.nanoTime();
@@ -207,7 +208,9 @@ public final class SharedReads implements Task {
             }
             try {
                 if (pages.isEnded()) {
-                    result.complete(pages.result());
+                    final List<ResourceInfo> resources = pages.result();
+                    resources.forEach(resource -> loop.onTokenSeen(resource.name(), resource.fenceToken(), createdNs));
+                    result.complete(resources);
                 } else if (nowNs - progressNs > loop.timeoutNs()) {
                     throw pages.unreachable();
                 }

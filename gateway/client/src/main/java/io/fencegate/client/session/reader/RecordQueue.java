@@ -42,6 +42,8 @@ public final class RecordQueue {
     private int current;
     private int head;
     private int committed;
+    private long tokenAdded;
+    private long tokenNewest;
     private int tail;
 
     RecordQueue() {}
@@ -64,6 +66,7 @@ public final class RecordQueue {
         final int payload = tail + HEAD_LENGTH;
         buffer.putBytes(payload, record.buffer(), record.payloadOffset(), length);
         tail += entryLength(length);
+        tokenAdded = record.token();
         return payload;
     }
 
@@ -88,7 +91,15 @@ public final class RecordQueue {
     }
 
     void commit() {
+        if (committed < tail) {
+            tokenNewest = tokenAdded;
+        }
         committed = tail;
+    }
+
+    /** Returns the token of the last record that became ready, or 0. */
+    public long tokenNewest() {
+        return tokenNewest;
     }
 
     void dropUncommitted() {
