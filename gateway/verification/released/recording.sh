@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
+programs=$here/../../src/test/java/io/fencegate/verification/upgrade
 release=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
@@ -38,7 +39,7 @@ record_api() {
 
 # The rest runs an unpacked distribution on the current directory.
 up() {
-  fencegate up --dir . --set journal.segment.length=1m --set fences.capacity=4 "$@" &
+  fencegate up --dir . --set journal.segment.length=1m --set fences.capacity="${fences:-4}" "$@" &
   until [ -f endpoints.properties ]; do kill -0 $!; sleep 0.1; done
 }
 down() { kill $! && wait $!; }
@@ -46,7 +47,15 @@ call() { fencegate "$@" --dir . --set client.label=recorder; }
 write() { call write "$1" --ticket "$(cat "$1.ticket")"; }
 hold() { call acquire "$1" --ttl 24h >"$1.ticket"; }
 store() { tar czSf "$here/$1.tar.gz" --owner=0 --group=0 --exclude=run --exclude='*.lnk' "${@:2}"; }
-snapshot() { java "@$release/tuning/jvm/required.args" -cp "$release/lib/*" io.aeron.cluster.ClusterTool "$1" snapshot; }
+run_java() { java "@$release/tuning/jvm/required.args" -cp "$release/lib/*" "$@"; }
+
+# Takes a snapshot of the cluster in a folder. Only the leader takes the request.
+snapshot() {
+  for node in $(find "$1" -name cluster-mark.dat -printf '%h\n'); do
+    run_java io.aeron.cluster.ClusterTool "$node" snapshot && return
+  done
+  return 1
+}
 
 # A resource with records, a deleted one, and idle ones, of which the table of four has to reclaim some.
 churn() {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.client.file.FencedFile;
 import io.fencegate.client.file.FencedFileStore;
@@ -13,7 +12,6 @@ import io.fencegate.client.file.FileVersion;
 import io.fencegate.client.file.StaleFileTokenException;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
-import io.fencegate.verification.SharedClassData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,28 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What release ba6cda11 stored, as {@code released/ba6cda11/record-data} describes, opens whole and goes on working. */
-@ExtendWith(SharedClassData.class)
-class ReleasedSamplesTest {
-    @TempDir
-    private Path directory;
-
-    private LocalDeployment stage;
-
-    @BeforeEach
-    void openStage() {
-        stage = LocalDeployment.open(directory, "unused");
-    }
-
-    @AfterEach
-    void stop() {
-        stage.close();
+class ReleasedSamplesTest extends ReleasedSamples {
+    ReleasedSamplesTest() {
+        super("ba6cda11", 4);
     }
 
     @Test
@@ -172,51 +154,9 @@ class ReleasedSamplesTest {
         assertEquals("back\n", call("", "read", "deleted-1"));
     }
 
-    /** Compares each column that the release printed; later ones may have been added. */
-    private void assertRecords(final String recorded, final Path journal, final String... options) throws IOException {
-        final List<String> expected = Files.readAllLines(directory.resolve(recorded));
-        final int columns = expected.get(0).split(",").length;
-        final Stream<String> audit = Stream.of("audit", "--format=csv", journal.toString());
-        final List<String> found = Programs.fencegate(
-                        "", Stream.concat(audit, Stream.of(options)).toArray(String[]::new))
-                .lines()
-                .map(line -> String.join(",", List.of(line.split(",", -1)).subList(0, columns)))
-                .toList();
-
-        assertEquals(expected, found, journal.toString());
-        Programs.fencegate("", "audit", "--verify", journal.toString());
-    }
-
     /** A deletion counts as a write. */
     private static void assertWrites(final int count, final Path journal) {
         final String audit = Programs.fencegate("", "audit", "--verify", "--json", journal.toString());
         assertTrue(audit.contains("\"writesAccepted\":" + count + ","), audit);
-    }
-
-    private void assertRefused(final String verdict, final String input, final String... args) {
-        final String output = Programs.fencegate(1, input, inDirectory(args));
-        assertTrue(output.matches("(?s).*(" + verdict + ").*"), output);
-    }
-
-    private void unpack(final String sample) throws IOException, InterruptedException {
-        Programs.run(
-                "tar", "xzf", "released/ba6cda11/" + sample + ".tar.gz", "--no-same-owner", "-C", directory.toString());
-    }
-
-    private ServerProcess up(final String... options) {
-        final Stream<String> common = Stream.of("up", "--set=fences.capacity=4", "--set=journal.segment.length=1m");
-        return stage.startServer("up", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
-    }
-
-    private String ticket(final String resource) throws IOException {
-        return Files.readString(directory.resolve(resource + ".ticket")).strip();
-    }
-
-    private String call(final String input, final String... args) {
-        return Programs.fencegate(input, inDirectory(args));
-    }
-
-    private String[] inDirectory(final String... args) {
-        return Stream.concat(Stream.of(args), Stream.of("--dir=" + directory)).toArray(String[]::new);
     }
 }

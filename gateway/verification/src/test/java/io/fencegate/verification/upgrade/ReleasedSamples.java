@@ -1,0 +1,92 @@
+package io.fencegate.verification.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
+import io.fencegate.verification.SharedClassData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Unpacks what a release stored, and runs this release's servers and commands on it. */
+@ExtendWith(SharedClassData.class)
+abstract class ReleasedSamples {
+    @TempDir
+    Path directory;
+
+    private final String release;
+    private final int fences;
+    private LocalDeployment stage;
+
+    /** Takes the release's folder, and the capacity of the fence table that it recorded with. */
+    ReleasedSamples(final String release, final int fences) {
+        this.release = release;
+        this.fences = fences;
+    }
+
+    @BeforeEach
+    void openStage() {
+        stage = LocalDeployment.open(directory, "unused");
+    }
+
+    @AfterEach
+    void stop() {
+        stage.close();
+    }
+
+    /** Compares each column that the release printed; later ones may have been added. */
+    void assertRecords(final String recorded, final Path journal, final String... options) throws IOException {
+        final List<String> expected = Files.readAllLines(directory.resolve(recorded));
+        final int columns = expected.get(0).split(",").length;
+        final Stream<String> audit = Stream.of("audit", "--format=csv", journal.toString());
+        final List<String> found = Programs.fencegate(
+                        "", Stream.concat(audit, Stream.of(options)).toArray(String[]::new))
+                .lines()
+                .map(line -> String.join(",", List.of(line.split(",", -1)).subList(0, columns)))
+                .toList();
+
+        assertEquals(expected, found, journal.toString());
+        Programs.fencegate("", "audit", "--verify", journal.toString());
+    }
+
+    void assertRefused(final String verdict, final String input, final String... args) {
+        final String output = Programs.fencegate(1, input, inDirectory(args));
+        assertTrue(output.matches("(?s).*(" + verdict + ").*"), output);
+    }
+
+    void unpack(final String sample) throws IOException, InterruptedException {
+        Programs.run(
+                "tar",
+                "xzf",
+                "released/" + release + "/" + sample + ".tar.gz",
+                "--no-same-owner",
+                "-C",
+                directory.toString());
+    }
+
+    ServerProcess up(final String... options) {
+        final Stream<String> common =
+                Stream.of("up", "--set=fences.capacity=" + fences, "--set=journal.segment.length=1m");
+        return stage.startServer("up", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
+    }
+
+    String ticket(final String resource) throws IOException {
+        return Files.readString(directory.resolve(resource + ".ticket")).strip();
+    }
+
+    String call(final String input, final String... args) {
+        return Programs.fencegate(input, inDirectory(args));
+    }
+
+    private String[] inDirectory(final String... args) {
+        return Stream.concat(Stream.of(args), Stream.of("--dir=" + directory)).toArray(String[]::new);
+    }
+}
