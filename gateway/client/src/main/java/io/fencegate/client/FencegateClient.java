@@ -477,7 +477,8 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Lists the resources that have records and that this client may use, in all partitions. It throws what {@link
+     * Lists the resources that have records or are marked as kept, and that this client may use, in all partitions. It
+     * throws what {@link
      * #list(String, String, int)} throws.
      *
      * @param prefix the start of the resource names; empty matches all

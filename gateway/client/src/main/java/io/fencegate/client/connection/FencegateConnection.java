@@ -335,7 +335,8 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
-     * Lists the resources that have records and that this connection may use, in all partitions. It throws what {@link
+     * Lists the resources that have records or are marked as kept, and that this connection may use, in all partitions.
+     * It throws what {@link
      * #list(String, String, int)} throws.
      *
      * @param prefix the start of the resource names; empty matches all

@@ -109,7 +109,7 @@ record OffsetView(List<OffsetRecord> records, long offsetNext, boolean isRefused
 
     private boolean isListedAs(final List<ResourceInfo> listed, final boolean isKept) {
         if (offsetNext == 0 || listed.size() != 1) {
-            return offsetNext == 0 && listed.isEmpty();
+            return offsetNext == 0 && listed.stream().allMatch(info -> info.isKept() && info.nextOffset() == 0);
         }
         final ResourceInfo info = listed.get(0);
         return info.firstOffset() == offsetFirst()
