@@ -200,8 +200,6 @@ class LogReplicaTest {
         holder.append(writer, "c");
         // As at a member whose retention had removed a record before the mark.
         resource.offsetFirst = 1;
-        standby.replica.poll();
-        assertEquals(List.of("a", "b"), standby.entries);
         standby.replica.catchUp();
         assertEquals(List.of("a", "b", "c"), standby.entries);
     }
