@@ -1,14 +1,10 @@
 package io.fencegate.client;
 
-import io.fencegate.client.fetch.CursorRequest;
-import io.fencegate.client.fetch.FetchLink;
 import io.fencegate.client.log.LogState;
-import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.client.takeover.LogReplica;
 import io.fencegate.client.takeover.LogWriter;
-import io.fencegate.client.takeover.RecordFeed;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -20,16 +16,16 @@ import java.util.OptionalLong;
  * <p>Not thread-safe: use it on its client's thread. The state is called only inside this class's methods.
  */
 public final class PolledLog implements AutoCloseable {
-    private final LogCalls calls;
     private final String resource;
     private final LogReplica replica;
     private Writer writer;
 
     PolledLog(final LogCalls calls, final String resource, final LogState state) {
-        this.calls = calls;
         this.resource = resource;
         replica = new LogReplica(
-                resource, Objects.requireNonNull(state, "state"), (request, isFollowing) -> new Feed(request));
+                resource,
+                Objects.requireNonNull(state, "state"),
+                (request, isFollowing) -> new PolledFeed(calls, request));
         replica.follow();
     }
 
@@ -138,57 +134,6 @@ public final class PolledLog implements AutoCloseable {
     @Override
     public void close() {
         replica.close();
-    }
-
-    /** A cursor on the client's link. */
-    private final class Feed implements RecordFeed {
-        private final CursorRequest request;
-        private final FetchLink link;
-
-        Feed(final CursorRequest request) {
-            this.request = request;
-            link = calls.start(request);
-        }
-
-        @Override
-        public RecordQueue poll() {
-            return takeAfter(false);
-        }
-
-        @Override
-        public RecordQueue take() {
-            return takeAfter(true);
-        }
-
-        private RecordQueue takeAfter(final boolean waits) {
-            calls.thread().enterAlone();
-            try {
-                calls.checkOpen();
-                if (waits) {
-                    calls.awaitRecords(request);
-                } else {
-                    link.poll();
-                }
-                return request.takeReady();
-            } finally {
-                calls.thread().exit(true);
-            }
-        }
-
-        @Override
-        public long offsetFirst() {
-            return request.cursor().offsetFirst();
-        }
-
-        @Override
-        public long offsetNext() {
-            return request.cursor().offsetNext();
-        }
-
-        @Override
-        public void close() {
-            calls.stop(request);
-        }
     }
 
     /** Writes with the caller's writer. */
