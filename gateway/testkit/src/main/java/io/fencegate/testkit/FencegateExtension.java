@@ -36,7 +36,8 @@ public final class FencegateExtension implements ParameterResolver {
             return fencegate;
         }
         final FencegateConnection connection = FencegateConnection.connect(fencegate.url());
-        context.getStore(NAMESPACE).put(connection, new Resource(connection));
+        // A failed write under a lock that the test left open must not fail its clean-up.
+        context.getStore(NAMESPACE).put(connection, new Resource(() -> CloseHelper.quietClose(connection)));
         return connection;
     }
 
