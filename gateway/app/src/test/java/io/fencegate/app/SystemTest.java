@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.testsupport.Await;
@@ -14,6 +17,7 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.net.DatagramSocket;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +28,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -125,6 +130,24 @@ class SystemTest {
         assertEquals(0, call("", "release", ticket).exitCode());
         final InProcess trimmed = call("", "trim", "batched", "--before", "1000");
         assertTrue(trimmed.out().endsWith(" before=1000 nextOffset=1000\n"), trimmed.out() + trimmed.err());
+    }
+
+    @Test
+    void aTrimThatWouldEndAReplicatedLogNeedsForce() throws InterruptedException {
+        try (FencegateConnection gate = FencegateConnection.connect("fencegate:local?dir="
+                        + URLEncoder.encode(system.toString(), StandardCharsets.UTF_8)
+                                .replace("+", "%20"));
+                HeldLog held = gate.log("replicated", LogState.ofText(text -> {}, Stream::empty, () -> {}))
+                        .takeOver()) {
+            held.append("a");
+            held.snapshot();
+            held.append("b");
+        }
+        final InProcess refused = call("", "trim", "replicated", "--before", "2");
+        assertEquals(1, refused.exitCode());
+        assertTrue(refused.err().contains("or pass --before 1 or --force"), refused.err());
+        assertEquals(
+                0, call("", "trim", "replicated", "--before", "2", "--force").exitCode());
     }
 
     @Test

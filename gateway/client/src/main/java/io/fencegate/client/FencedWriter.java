@@ -15,12 +15,14 @@ import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -63,12 +65,14 @@ public final class FencedWriter implements AutoCloseable {
     private final WriterSession writer;
     private final WriteWindow window;
     private final BlockingWriter blocking;
+    private final TrimGuard trims;
     private final LifecycleReporter lifecycle;
     private final ClientThread thread;
     private final BatchPool batches = new BatchPool();
 
     /** Starts to open the grant's resource. */
-    FencedWriter(final GatewayLink gateway, final Grant grant, final ClientConfig config) {
+    FencedWriter(
+            final GatewayLink gateway, final Grant grant, final ClientConfig config, final Supplier<LogCalls> reads) {
         final WriterConfig settings = config.writer();
         this.gateway = gateway;
         this.window = new WriteWindow(settings.writesMax(), settings.retransmitLength());
@@ -77,6 +81,7 @@ public final class FencedWriter implements AutoCloseable {
         this.blocking = new BlockingWriter(gateway, writer, config);
         this.lifecycle = new LifecycleReporter(writer.life());
         this.thread = gateway.thread();
+        this.trims = new TrimGuard(grant.resource(), (request, isFollowing) -> new PolledFeed(reads.get(), request));
     }
 
     /** Waits for the first open. After any exception the writer is closed, since no caller could close it. */
@@ -167,8 +172,8 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Queues a {@link #trim}. It is sent once all earlier writes are accepted, and refused if one of them is. Later
-     * writes wait for its outcome, which {@link #poll} reports to {@link WriteListener#onTrimmed} or
+     * Queues a {@link #forceTrim}. It is sent once all earlier writes are accepted, and refused if one of them is.
+     * Later writes wait for its outcome, which {@link #poll} reports to {@link WriteListener#onTrimmed} or
      * {@link WriteListener#onTrimFailed}.
      *
      * @param before the lowest offset that stays readable
@@ -363,9 +368,21 @@ public final class FencedWriter implements AutoCloseable {
      *
      * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
      * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
+     * @throws io.fencegate.client.error.UnsafeTrimException if the resource has snapshots, and none at this offset
      * @throws IllegalArgumentException if the offset is negative
      */
     public void trim(final long before) {
+        trims.check(before, this::nextOffset);
+        submit(new Trim(before));
+    }
+
+    /**
+     * Like {@link #trim}, but also where no new standby of a replicated log can start afterwards.
+     *
+     * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
+     */
+    public void forceTrim(final long before) {
+        trims.onForcedTrim();
         submit(new Trim(before));
     }
 

@@ -342,7 +342,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter open(final Grant grant) {
         thread.enterAlone();
         try {
-            return new FencedWriter(gatewayLink(grant.resource()), grant, config).awaitOpen();
+            return new FencedWriter(gatewayLink(grant.resource()), grant, config, this::logCalls).awaitOpen();
         } finally {
             thread.exit(true);
         }
@@ -370,7 +370,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter openAsync(final Grant grant) {
         final boolean isOutermost = thread.enter();
         try {
-            return new FencedWriter(gatewayLink(grant.resource()), grant, config);
+            return new FencedWriter(gatewayLink(grant.resource()), grant, config, this::logCalls);
         } finally {
             thread.exit(isOutermost);
         }

@@ -162,7 +162,7 @@ public final class PolledLog implements AutoCloseable {
 
         @Override
         public void trim(final long before) {
-            target.trim(before);
+            target.forceTrim(before);
         }
 
         @Override

@@ -18,6 +18,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.UnsafeTrimException;
 import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.error.WrongIssuerException;
@@ -195,6 +196,15 @@ final class ClientErrors {
                 mismatch,
                 "the offset is above the resource's next offset, so nothing was trimmed",
                 "pass at most --before " + mismatch.nextOffset());
+    }
+
+    static CommandException ofTrim(final UnsafeTrimException unsafe) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "NOT_ALLOWED: the resource is a replicated log, and a new standby could not start after this trim: "
+                        + detailsOf(unsafe) + "; let its holder take a snapshot, or pass "
+                        + (unsafe.safeOffset() > 0 ? "--before " + unsafe.safeOffset() + " or " : "") + "--force",
+                fieldsOf(unsafe).put("safeOffset", unsafe.safeOffset()));
     }
 
     private static CommandException offsetMismatch(

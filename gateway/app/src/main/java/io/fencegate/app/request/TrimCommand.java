@@ -5,6 +5,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.error.OffsetMismatchException;
+import io.fencegate.client.error.UnsafeTrimException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,6 +20,8 @@ import picocli.CommandLine.Option;
             "The resource is marked as kept: retention no longer removes the other records. --before 0 only marks it."
                     + " A trim cannot be undone, and a lower one than before changes nothing. The output repeats"
                     + " --before; fencegate list shows the first offset.",
+            "",
+            "A replicated log that has snapshots is trimmed only at one of them, unless --force is given.",
             "",
             "With a ticket or a token, trims as that holder. Otherwise acquires the lease for the trim;"
                     + " if another client holds it, revoke it first."
@@ -40,6 +43,9 @@ public final class TrimCommand extends HolderCommand {
             description = "Give up the records below offset N; at most the next offset.")
     private String beforeText;
 
+    @Option(names = "--force", description = "Trim a replicated log even if no new standby can start afterwards.")
+    private boolean isForced;
+
     private long before;
 
     public TrimCommand(final Terminal terminal) {
@@ -55,7 +61,13 @@ public final class TrimCommand extends HolderCommand {
     @Override
     void change(final FencedWriter writer) {
         try {
-            writer.trim(before);
+            if (isForced) {
+                writer.forceTrim(before);
+            } else {
+                writer.trim(before);
+            }
+        } catch (final UnsafeTrimException unsafe) {
+            throw ClientErrors.ofTrim(unsafe);
         } catch (final OffsetMismatchException mismatch) {
             throw ClientErrors.ofTrim(mismatch);
         }

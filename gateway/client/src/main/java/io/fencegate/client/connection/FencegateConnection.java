@@ -59,8 +59,8 @@ public final class FencegateConnection implements AutoCloseable {
         this.url = url;
         this.loop = new ClientLoop(new Connector(url, timeout, hasSequencer), timeout);
         this.locks = new LockTable(loop, service);
-        this.queries = new Queries(loop);
         this.reads = new SharedReads(loop);
+        this.queries = new Queries(loop, reads);
         this.reachability = new Reachability(loop, url.toString().replaceAll("\\p{Cc}", "?"));
         if (waits) {
             loop.start();

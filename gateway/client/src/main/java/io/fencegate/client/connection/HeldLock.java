@@ -9,6 +9,7 @@ import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import java.lang.ref.Reference;
@@ -40,12 +41,14 @@ public final class HeldLock implements AutoCloseable {
     private final Tenure tenure;
     private final Holds.Hold hold;
     private final Queries queries;
+    private final TrimGuard trims;
 
     HeldLock(final Tenure tenure, final Queries queries) {
         this.pin = new AtomicReference<>(tenure.pin());
         this.tenure = tenure;
         this.hold = tenure.latestHold();
         this.queries = queries;
+        this.trims = queries.newTrimGuard(tenure.grant().resource());
     }
 
     /** {@return the lock's name} */
@@ -170,10 +173,23 @@ public final class HeldLock implements AutoCloseable {
      *
      * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
      * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
-     * @throws io.fencegate.client.error.NotReachableException on a timeout; the trim is retried while the lock is held
+     * @throws io.fencegate.client.error.NotReachableException on a timeout; the trim may still take effect while the
+     *     lock is held, and is safe to repeat
+     * @throws io.fencegate.client.error.UnsafeTrimException if the resource has snapshots, and none at this offset
      * @throws IllegalArgumentException if the offset is negative
      */
     public void trim(final long before) {
+        trims.checkUninterruptibly(before, this::nextOffset);
+        writes().trim(before);
+    }
+
+    /**
+     * Like {@link #trim}, but also where no new standby of a replicated log can start afterwards.
+     *
+     * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
+     */
+    public void forceTrim(final long before) {
+        trims.onForcedTrim();
         writes().trim(before);
     }
 

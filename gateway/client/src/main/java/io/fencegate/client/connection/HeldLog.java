@@ -166,7 +166,7 @@ public final class HeldLog implements AutoCloseable {
 
         @Override
         public void trim(final long before) {
-            lock.trim(before);
+            lock.forceTrim(before);
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.fencegate.client.PendingRead;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,6 +21,7 @@ import java.util.function.ToLongFunction;
 /** Reads records and describes leases for any thread, without blocking the loop. */
 public final class Queries {
     private final ClientLoop loop;
+    private final SharedReads feeds;
 
     /** By partition, because a gateway session carries one read at a time. Guarded by the loop's mutex. */
     private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
@@ -27,8 +29,9 @@ public final class Queries {
     private final QueryQueue<LeaseState> descriptions =
             new QueryQueue<>("sequencer", (client, name) -> client.offerDescribe(name)::state, LeaseState::token);
 
-    public Queries(final ClientLoop loop) {
+    public Queries(final ClientLoop loop, final SharedReads feeds) {
         this.loop = loop;
+        this.feeds = feeds;
 
         loop.add(descriptions);
     }
@@ -43,6 +46,10 @@ public final class Queries {
             }
             throw refused;
         }
+    }
+
+    public TrimGuard newTrimGuard(final String name) {
+        return new TrimGuard(name, (request, isFollowing) -> feeds.start(request));
     }
 
     public LeaseState describe(final String name) {
