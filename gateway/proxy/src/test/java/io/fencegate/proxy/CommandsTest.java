@@ -58,6 +58,7 @@ class CommandsTest extends ProxyFixture {
         assertEquals("[]", run("FG.READ a first", "read a -2 100 0", List.of()));
         assertEquals("[]", run("FG.READ a next", "read a -3 100 0", List.of()));
         assertEquals("+OK", run("FG.TRIM t 2", "trim t 2", null));
+        assertEquals("+OK", run("FG.TRIM t 2 force", "forceTrim t 2", null));
         assertEquals("+OK", run("FG.DELETE t", "delete t", null));
     }
 

@@ -172,8 +172,8 @@ final class FakeBackend implements Backend {
         }
 
         @Override
-        public void trim(final String ticket, final long before, final Result<Void> result) {
-            add(result, "trim", ticket, before);
+        public void trim(final String ticket, final long before, final boolean isForced, final Result<Void> result) {
+            add(result, isForced ? "forceTrim" : "trim", ticket, before);
         }
 
         @Override

@@ -44,7 +44,8 @@ public interface Caller {
      */
     void read(String name, long offset, int count, long blockMs, Result<List<StoredRecord>> result);
 
-    void trim(String ticket, long before, Result<Void> result);
+    /** Unless it is forced, a replicated log is trimmed only at a snapshot. */
+    void trim(String ticket, long before, boolean isForced, Result<Void> result);
 
     void delete(String ticket, Result<Void> result);
 

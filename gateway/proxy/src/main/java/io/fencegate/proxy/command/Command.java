@@ -11,7 +11,7 @@ enum Command {
     RELEASE("FG.RELEASE", 1, 1, "ticket"),
     GET("FG.GET", 1, 1, "name"),
     READ("FG.READ", 2, 6, "name offset|first|next [COUNT n] [BLOCK ms]"),
-    TRIM("FG.TRIM", 2, 2, "ticket before"),
+    TRIM("FG.TRIM", 2, 3, "ticket before [FORCE]"),
     DELETE("FG.DELETE", 1, 1, "ticket"),
     LIST("FG.LIST", 0, 5, "[prefix] [AFTER name] [COUNT n]"),
     HOLDER("FG.HOLDER", 1, 1, "name"),

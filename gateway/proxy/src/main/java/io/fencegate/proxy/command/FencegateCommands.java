@@ -57,7 +57,10 @@ final class FencegateCommands {
 
     static void trim(final Session session, final Call call, final Arguments arguments) {
         final String ticket = session.ticket(arguments.bytes());
-        session.caller().trim(ticket, arguments.number("before"), call.result(Replies::ok));
+        final long before = arguments.number("before");
+        final boolean isForced = arguments.accept("FORCE");
+        arguments.end();
+        session.caller().trim(ticket, before, isForced, call.result(Replies::ok));
     }
 
     static void delete(final Session session, final Call call, final Arguments arguments) {

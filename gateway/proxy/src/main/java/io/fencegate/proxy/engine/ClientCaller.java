@@ -125,11 +125,18 @@ final class ClientCaller implements Caller {
     }
 
     @Override
-    public void trim(final String ticket, final long before, final Result<Void> result) {
+    public void trim(final String ticket, final long before, final boolean isForced, final Result<Void> result) {
         if (before < 0) {
             result.onFailure(Failures.malformed("An offset cannot be negative: before=" + before));
-        } else {
+        } else if (isForced || before == 0) {
             remove(ticket, new Trim(before), result);
+        } else {
+            final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
+            if (grant != null) {
+                final Result<Void> checked =
+                        new Callbacks<>(safe -> remove(ticket, new Trim(before), result), result::onFailure);
+                scope.track(new TrimCheckCall(scope, grant.resource(), before, checked));
+            }
         }
     }
 

@@ -9,8 +9,8 @@ import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 
 /**
- * A call that reads a resource by offset, without the chunks of snapshots. It takes the records as each response
- * arrives, so that it fetches no more than it needs, and counts its memory against the budget of all reads.
+ * A call that reads a resource by offset. It takes the records as each response arrives,
+ * so that it fetches no more than it needs, and counts its memory against the budget of all reads.
  *
  * @param <T> the value of a success
  */
@@ -38,9 +38,14 @@ abstract class CursorCall<T> extends Call<T> {
 
     /** Starts a cursor, in place of the current one. {@code count} is the number of records that are needed. */
     final void fetch(final LogPosition start, final boolean isFollowing, final int count) {
+        final CursorRequest next = new CursorRequest(name, start, isFollowing, FetchCursor.Snapshots.SKIP);
+        next.cursor().limitFirstFetch(count);
+        fetch(next);
+    }
+
+    final void fetch(final CursorRequest next) {
         detach();
-        request = new CursorRequest(name, start, isFollowing, FetchCursor.Snapshots.SKIP);
-        request.cursor().limitFirstFetch(count);
+        request = next;
         request.observe(this::onResponse);
         session.client.fetchLinks().of(name).add(request);
     }

@@ -11,6 +11,7 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotOwnerException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.UnsafeTrimException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.codecs.text.NameText;
@@ -56,6 +57,10 @@ final class Failures {
 
     /** Replaces the advice that fits only the Java client. */
     private static String messageOf(final FencegateException cause) {
+        if (cause instanceof UnsafeTrimException) {
+            return "The resource is a replicated log, and a new standby could not start after this trim: "
+                    + cause.details() + ". Let its holder take a snapshot, trim before safeOffset, or add FORCE.";
+        }
         if (cause instanceof HistoryTrimmedException) {
             return "The offset is below the resource's first offset: " + cause.details()
                     + ". FG.READ with the word first as its offset returns what is left.";

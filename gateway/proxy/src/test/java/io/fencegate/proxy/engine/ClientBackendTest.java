@@ -475,6 +475,26 @@ class ClientBackendTest {
     }
 
     @Test
+    void trimsAReplicatedLogOnlyAtASnapshotUnlessForced() {
+        try (FencegateClient java = FencegateClient.connect(servers.clientConfig());
+                FencedWriter writer = java.open(
+                        java.acquire(name, Duration.ofMinutes(1), Duration.ZERO).grant());
+                PolledLog log = java.log(name, LogState.ofText(text -> {}, () -> Stream.of("state"), () -> {}))) {
+            log.takeOver(writer);
+            log.append(List.of(new byte[1]));
+            assertEquals(1, log.snapshot());
+            log.append(List.of(new byte[1]));
+            java.release(writer.grant());
+        }
+        final String ticket = here.lock(name);
+        assertEquals("NOT_ALLOWED", here.trim(ticket, 2).verdict());
+        here.trim(ticket, 1).value();
+        assertEquals("NOT_ALLOWED", here.trim(ticket, 3).verdict());
+        here.forceTrim(ticket, 3).value();
+        assertEquals("TRIMMED", here.read(name, 2, 1, 0).verdict());
+    }
+
+    @Test
     void blocksAReadUntilThereIsARecord() {
         final String ticket = there.lock(name);
         there.append(ticket, ANY, "old").value();

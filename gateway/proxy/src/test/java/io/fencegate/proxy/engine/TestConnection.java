@@ -75,7 +75,11 @@ record TestConnection(Backends backends, Caller caller) {
     }
 
     Reply<Void> trim(final String ticket, final long before) {
-        return call(result -> caller.trim(ticket, before, result));
+        return call(result -> caller.trim(ticket, before, false, result));
+    }
+
+    Reply<Void> forceTrim(final String ticket, final long before) {
+        return call(result -> caller.trim(ticket, before, true, result));
     }
 
     Reply<Void> delete(final String ticket) {
