@@ -11,11 +11,14 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.Sessions;
 
 /**
- * Decides and journals opens: checks the issuer and the seal, makes room in a full table, and raises the fence.
+ * Decides and journals opens: checks the issuer and the seal, makes room in a full table, and raises the fence. Only
+ * the session that opened a resource last can write to it, so journaling its identity here names the sender of every
+ * write.
  *
  * <p>The event loop's thread.
  */
 final class OpenFlow {
+    private final JournaledSenders senders = new JournaledSenders();
     private final FenceTable fences;
     private final Sealer sealer;
     private final Recorder recorder;
@@ -39,7 +42,7 @@ final class OpenFlow {
     }
 
     /** Decides an open whose name the session may use. It may reclaim fences, but raises none. */
-    Verdict decide(final OpenRequest open) {
+    Verdict decide(final Session session, final OpenRequest open) {
         final boolean isSealed = !issuer.isExternal()
                 && sealer.verifies(
                         open.seal(),
@@ -54,6 +57,10 @@ final class OpenFlow {
         }
         final boolean hasRoom = recorder.hasRoomForFence();
         final Verdict verdict = fences.checkOpen(open, isSealed || issuer.isExternal(), hasRoom);
+        if (verdict == Verdict.OPENED && !hasRoom && !senders.isNamed(fences.find(open), session.identity())) {
+            // Once space is free again, the audit would blame the session's writes on the previous sender.
+            return Verdict.STORAGE_FULL;
+        }
         return verdict == Verdict.TABLE_FULL && hasRoom && issuer.isOrderedAcrossResources() ? makeRoom(open) : verdict;
     }
 
@@ -81,9 +88,13 @@ final class OpenFlow {
             recorder.appendFenceRaised(handle, open, session.identity());
             fenceOffset = recorder.logFence(handle, open);
         } else {
+            if (!senders.isNamed(handle, session.identity())) {
+                recorder.appendReopened(handle, open, session.identity());
+            }
             // The existing fence may not be durable yet.
             fenceOffset = recorder.requestFenceSync();
         }
+        senders.onJournaled(handle, session.identity());
         fences.suspend(handle, session.number());
         final long awaited = recorder.offsetToAwait(open.token(), fenceOffset);
         response.open(correlationId, handle, open.token(), open.clientId(), awaited);

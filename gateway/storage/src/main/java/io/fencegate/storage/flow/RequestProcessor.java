@@ -113,7 +113,7 @@ final class RequestProcessor implements RequestHandler {
         final ResponseQueue responses = session.answers();
         final Answer response = responses.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
-        final Verdict verdict = refusal == null ? opens.decide(open) : refusal;
+        final Verdict verdict = refusal == null ? opens.decide(session, open) : refusal;
         if (verdict == Verdict.OPENED) {
             opens.accept(session, response, correlationId, open);
         } else {

@@ -3,18 +3,20 @@ package io.fencegate.storage.session;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.ResourceName;
+import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A session's label and login principal, as the bytes that the journal stores. Neither affects a verdict.
  *
- * <p>The session's thread. Allocates only when it is created.
+ * <p>The session's thread. Allocates only when it is created, and for the first {@link #key()} of a label.
  */
 public final class SessionIdentity {
     private final byte[] labelBytes = new byte[HolderIdentity.LABEL_LENGTH_MAX];
     private final UnsafeBuffer label = new UnsafeBuffer(labelBytes, 0, 0);
     private final UnsafeBuffer principal;
+    private String key;
 
     SessionIdentity(final Principal principal) {
         this.principal = new UnsafeBuffer(new byte[principal.name().length()]);
@@ -35,7 +37,18 @@ public final class SessionIdentity {
         }
         buffer.getBytes(offset, labelBytes, 0, length);
         label.wrap(labelBytes, 0, length);
+        key = null;
         return true;
+    }
+
+    /** Returns a text that is equal for two sessions only if their labels and their principals are. */
+    public String key() {
+        if (key == null) {
+            key = principal.getStringWithoutLengthAscii(0, principal.capacity())
+                    + '\n'
+                    + new String(labelBytes, 0, label.capacity(), StandardCharsets.ISO_8859_1);
+        }
+        return key;
     }
 
     /** Returns the label that the client sent last, or an empty buffer. */

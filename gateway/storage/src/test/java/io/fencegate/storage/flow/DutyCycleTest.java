@@ -196,6 +196,23 @@ class DutyCycleTest {
     }
 
     @Test
+    void withoutRoomToNameANewSenderOnlyTheLastOneReopens() {
+        serve(false);
+        opened(alice, ALICE, T1);
+        hello(bob, BOB);
+        bob.session().identity().tryLabel(new UnsafeBuffer(new byte[] {'b'}), 0, 1);
+        effects.clear();
+        recorder.hasRoomForFence = false;
+
+        open(bob, ALICE, T1);
+        turn();
+        open(alice, ALICE, T1);
+        turn();
+
+        assertEquals(List.of("STORAGE_FULL", "OPENED"), effects);
+    }
+
+    @Test
     void whoHasNoRoomForAnAnswerWhileASyncTakesLongIsNotSilent() {
         serve(true);
         opened(alice, ALICE, T1);

@@ -45,7 +45,7 @@ class IdentityWireTest {
         fixture.closeGateway();
         final List<String> records = new ArrayList<>();
         try (JournalReader reader = Replay.of(fixture.journal())
-                .kinds(Kind.FENCE_RAISED, Kind.REQUEST_REFUSED)
+                .kinds(Kind.FENCE_RAISED, Kind.REQUEST_REFUSED, Kind.RESOURCE_REOPENED)
                 .open()) {
             reader.poll(record -> records.add(record.kind() + "|" + record.label() + "|" + record.principal()), 100);
         }
@@ -77,6 +77,38 @@ class IdentityWireTest {
                         "REQUEST_REFUSED|h\u00f6st-a:1|alice",
                         "REQUEST_REFUSED|a|alice"),
                 journaled());
+    }
+
+    @Test
+    void aReopenIsJournaledOnlyIfTheSenderChangesOrIsUnknown() {
+        fixture.credentials = WireLogin.BOOK;
+        fixture.launch();
+        openWithAlicesTicket("alice", "proxy");
+        openWithAlicesTicket("alice", "proxy");
+        openWithAlicesTicket("bob", "proxy");
+        openWithAlicesTicket("alice", "proxy");
+        openWithAlicesTicket("alice", "shell");
+        fixture.closeGateway();
+        fixture.launch();
+        openWithAlicesTicket("alice", "proxy");
+        assertEquals(
+                List.of(
+                        "FENCE_RAISED|proxy|alice",
+                        "RESOURCE_REOPENED|proxy|bob",
+                        "RESOURCE_REOPENED|proxy|alice",
+                        "RESOURCE_REOPENED|shell|alice",
+                        "RESOURCE_REOPENED|proxy|alice"),
+                journaled());
+    }
+
+    private void openWithAlicesTicket(final String principal, final String label) {
+        try (WireClient client = fixture.ipc(ALICE)) {
+            WireLogin.of(client, principal, principal);
+            client.hello();
+            client.sendIdentify(label);
+            assertEquals("Opened OPENED", client.open("orders/1", T1).brief());
+            assertEquals("Opened OPENED", client.open("orders/1", T1).brief());
+        }
     }
 
     @Test
