@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.Follower;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;
+import io.fencegate.client.error.HistoryChangedException;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.OffsetMismatchException;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
@@ -42,10 +45,56 @@ class LogsTest {
         var orders = new LinkedBlockingQueue<String>();
         try (var held = gate.lock("orders").acquire()) {
             held.write("first".getBytes());
-            long next = gate.read("orders", 0, record -> orders.add(record.text())); // up to now, on this thread
-            var follower = gate.follow("orders", next, record -> orders.add(record.text())); // in the background
+            var end = gate.read("orders", Bookmark.START, (record, after) -> orders.add(record.text())); // up to now
+            var follower = gate.follow("orders", end, (record, after) -> orders.add(record.text())); // in background
             held.write("second".getBytes());
             assertEquals(List.of("first", "second"), List.of(orders.take(), orders.take()));
+            follower.close();
+        }
+    }
+
+    /** Stands for a database. */
+    static class View {
+        final LinkedBlockingQueue<String> rows = new LinkedBlockingQueue<>();
+        volatile String bookmark = "start";
+
+        String bookmark() {
+            return bookmark;
+        }
+
+        void commit(String row, String after) {
+            bookmark = after;
+            rows.add(row);
+        }
+
+        void clear() {
+            rows.clear();
+            bookmark = "start";
+        }
+    }
+
+    static Follower resume(FencegateConnection gate, View view) {
+        try {
+            var from = Bookmark.parse(view.bookmark()); // "start" while the view is empty
+            return gate.follow("stock", from, (record, after) -> view.commit(record.text(), after.toString()));
+        } catch (HistoryChangedException changed) {
+            view.clear(); // also sets its bookmark to "start"
+            return resume(gate, view);
+        }
+    }
+
+    @Test
+    void aViewStartsAgainAfterADeletion(FencegateConnection gate) throws Exception {
+        var view = new View();
+        try (var held = gate.lock("stock").acquire()) {
+            held.write("old".getBytes());
+            var follower = resume(gate, view);
+            assertEquals("old", view.rows.take());
+            follower.close();
+            held.delete();
+            held.write("new".getBytes());
+            follower = resume(gate, view);
+            assertEquals("new", view.rows.take());
             follower.close();
         }
     }
