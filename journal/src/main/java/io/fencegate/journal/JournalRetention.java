@@ -20,6 +20,7 @@ import io.fencegate.journal.retention.Overhead;
 import io.fencegate.journal.retention.Removal;
 import io.fencegate.journal.retention.Renumbering;
 import io.fencegate.journal.retention.RetentionLock;
+import io.fencegate.journal.segment.DiskReserve;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -58,6 +59,10 @@ public final class JournalRetention {
     private final JournalDirectory directory;
     private final OldSegments measured;
     private final Mode mode;
+
+    /** With fewer free bytes than this, the disk counts as full. */
+    private final long freeLengthMin;
+
     private final Consumer<KeptChange.Step> onStep;
 
     /** What the last run has left, if another run from the same files would do nothing; else null. */
@@ -82,10 +87,15 @@ public final class JournalRetention {
     }
 
     JournalRetention(final Path directory, final Mode mode, final Consumer<KeptChange.Step> onStep) {
-        this.directory = new JournalDirectory(directory);
+        this(JournalConfig.of(directory), mode, onStep);
+    }
+
+    private JournalRetention(final JournalConfig config, final Mode mode, final Consumer<KeptChange.Step> onStep) {
+        directory = new JournalDirectory(config.directory());
+        freeLengthMin = new DiskReserve(config.freeFloorBytes(), config.segmentLength()).writeFloor();
         this.mode = mode;
         this.onStep = onStep;
-        measured = new OldSegments(this.directory);
+        measured = new OldSegments(directory);
     }
 
     /**
@@ -96,6 +106,16 @@ public final class JournalRetention {
      */
     public static JournalRetention withoutWaiting(final Path directory) {
         return new JournalRetention(directory, Mode.YIELDING, step -> {});
+    }
+
+    /**
+     * Like {@link #withoutWaiting(Path)}, for a gateway whose disk reserve or segment length is not the default.
+     *
+     * @param config the configuration of this journal's gateway
+     * @return the tool
+     */
+    public static JournalRetention withoutWaiting(final JournalConfig config) {
+        return new JournalRetention(config, Mode.YIELDING, step -> {});
     }
 
     /**
@@ -326,7 +346,7 @@ public final class JournalRetention {
             if (lock != null) {
                 WriterLock.checkNotStarting(directory);
                 try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
-                        Removal removal = new Removal(fenceLog, segments, renumbering, onStep)) {
+                        Removal removal = new Removal(fenceLog, segments, renumbering, freeLengthMin, onStep)) {
                     removal.run(historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint()));
                     final KeptList list = KeptList.read(kept);
                     final boolean hadSpace = kept.freeLength() > list.length() + 2 * KeptChange.FREE_LENGTH_MIN;
@@ -344,7 +364,9 @@ public final class JournalRetention {
             final Checkpoint start = historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint());
             final KeptList list = KeptList.read(kept);
             return !measured.before(start, Set.of()).isEmpty()
-                    || list.version() > 0 && !new FileState(fenceLog.checkpoint(), list).equals(compacted);
+                    || list.version() > 0
+                            && (kept.freeLength() < freeLengthMin
+                                    || !new FileState(fenceLog.checkpoint(), list).equals(compacted));
         }
     }
 

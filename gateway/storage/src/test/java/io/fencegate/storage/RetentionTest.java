@@ -152,6 +152,19 @@ class RetentionTest implements RecoveryHandler {
         }
     }
 
+    @Test
+    void aMemberRemovesHistoryOnceItIsLowOnSpaceAlthoughItsJournalIsNotFull() {
+        final JournalConfig low = new JournalConfig(temporary, 1 << 20, Long.MAX_VALUE >> 1, 64 << 10)
+                .withRetained(1 << 20, JournalConfig.RETAINED_NS_ALL);
+        try (Journal journal = Journal.open(new JournalConfig(temporary, 1 << 20, 0, 64 << 10), this)) {
+            final CheckpointAgent agent = new CheckpointAgent(journal, low, counters, errors::add, () -> nowNs);
+            fill(journal, SEGMENTS);
+            work(agent);
+            assertEquals(0, missed);
+            assertEquals(List.of(4), new JournalDirectory(temporary).segments(1));
+        }
+    }
+
     private static void flip(final Path file, final int offset) throws IOException {
         final byte[] bytes = Files.readAllBytes(file);
         bytes[offset] ^= 1;

@@ -36,9 +36,10 @@ public final class Compaction {
      * Chooses the next files to rewrite.
      *
      * @param lengthMax the most bytes that their replacement may have
+     * @param isDiskFull whether to free even a small share of dead records
      * @return false if there is nothing to do
      */
-    public boolean plan(final long lengthMax) {
+    public boolean plan(final long lengthMax, final boolean isDiskFull) {
         kept.refresh();
         files.clear();
         final List<Usage> all = new ArrayList<>();
@@ -46,7 +47,7 @@ public final class Compaction {
             files.put(file.item(), file);
             all.add(usages.computeIfAbsent(file.item(), item -> measure(file)));
         }
-        chosen = CompactionPlan.next(all, lengthMax);
+        chosen = CompactionPlan.next(all, lengthMax, isDiskFull);
         return !chosen.isEmpty();
     }
 

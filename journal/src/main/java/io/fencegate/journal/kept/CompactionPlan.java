@@ -10,6 +10,8 @@ import java.util.List;
  * is rewritten, which copies at most ten bytes for each that it frees. Neighbours of similar size are merged, so that
  * a lookup has few files to search; the result is at least half as large again as any of them, so that a record is
  * merged a logarithmic number of times.
+ *
+ * <p>On a full disk writes are refused, so dead records are freed whatever that costs.
  */
 final class CompactionPlan {
     private static final int DEAD_DIVISOR = 10;
@@ -47,7 +49,7 @@ final class CompactionPlan {
      * @param files oldest first
      * @param lengthMax the most bytes that the new file may have
      */
-    static List<Usage> next(final List<Usage> files, final long lengthMax) {
+    static List<Usage> next(final List<Usage> files, final long lengthMax, final boolean isDiskFull) {
         final List<Usage> dead = files.stream()
                 .filter(file -> file.isUsable && file.liveLength == 0)
                 .toList();
@@ -65,8 +67,9 @@ final class CompactionPlan {
         final boolean isWasteful =
                 files.stream().mapToLong(Usage::deadLength).sum() > Math.max(live / DEAD_DIVISOR, SMALL_LENGTH);
         return files.stream()
-                .filter(file -> isWasteful && file.isUsable && file.liveLength <= lengthMax)
-                .filter(file -> file.deadLength() > file.liveLength / DEAD_DIVISOR)
+                .filter(file -> file.isUsable && file.liveLength <= lengthMax)
+                .filter(file -> isWasteful && file.deadLength() > file.liveLength / DEAD_DIVISOR
+                        || isDiskFull && file.deadLength() > SMALL_LENGTH)
                 .max(Comparator.comparingDouble(file -> (double) file.deadLength() / file.liveLength))
                 .stream()
                 .toList();

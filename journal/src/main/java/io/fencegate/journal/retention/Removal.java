@@ -64,6 +64,7 @@ public final class Removal implements AutoCloseable {
     private final SurvivorCopy copy;
     private final OldSegments segments;
     private final Renumbering renumbering;
+    private final long freeLengthMin;
     private final Consumer<KeptChange.Step> onStep;
     private int cancellations;
 
@@ -72,12 +73,15 @@ public final class Removal implements AutoCloseable {
      *
      * @param fenceLog the current checkpoint, still unread
      * @param segments removes the segments, and counts them
+     * @param freeLengthMin the free bytes below which the disk counts as full
      */
     public Removal(
             final FenceLogFiles fenceLog,
             final OldSegments segments,
             final Renumbering renumbering,
+            final long freeLengthMin,
             final Consumer<KeptChange.Step> onStep) {
+        this.freeLengthMin = freeLengthMin;
         this.fenceLog = fenceLog;
         this.segments = segments;
         this.renumbering = renumbering;
@@ -288,7 +292,9 @@ public final class Removal implements AutoCloseable {
             Compaction compaction = new Compaction(kept, survivors);
             while (fenceLog.isNumbered()
                     && cancellations < CANCELLATIONS_MAX
-                    && compaction.plan(directory.freeLength() - KeptChange.FREE_LENGTH_MIN * 2)) {
+                    && compaction.plan(
+                            directory.freeLength() - KeptChange.FREE_LENGTH_MIN * 2,
+                            directory.freeLength() < freeLengthMin)) {
                 try (KeptChange change = new KeptChange(directory, journalId, onStep)) {
                     if (compaction.rewrite(change)) {
                         final boolean isCommitted = change.commit(kept.list().positionCopied(), survivors::confirm);

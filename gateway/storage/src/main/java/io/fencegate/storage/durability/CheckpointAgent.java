@@ -9,6 +9,8 @@ import io.fencegate.journal.disk.Background;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.segment.DiskReserve;
+import java.io.File;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -40,6 +42,8 @@ public final class CheckpointAgent implements Agent {
 
     /** The shortest interval between checkpoints that are due because the journal has outgrown its limit. */
     private static final long GROWTH_INTERVAL_NS = 200_000_000L;
+
+    private static final long SPACE_INTERVAL_NS = 1_000_000_000L;
 
     /** The longest that a trim or deletion waits for a checkpoint while it could free much kept data. */
     private static final long EXCESS_INTERVAL_NS = 60_000_000_000L;
@@ -75,6 +79,8 @@ public final class CheckpointAgent implements Agent {
     private final JournalRetention retention;
     private final KeptDataMonitor keptData;
     private final long backlogLengthMax;
+    private final File directory;
+    private final long freeLengthMin;
     private Checkpoint last;
     private int segmentLast;
 
@@ -87,6 +93,11 @@ public final class CheckpointAgent implements Agent {
     private boolean hasTrimBacklog;
 
     private boolean isMissed;
+
+    /** A member's journal is not full yet when its leader refuses writes, so the free space counts too. */
+    private boolean isLowOnSpace;
+
+    private long spaceCheckedNs;
     private long positionFirst;
     private long triedNs;
     private long writtenNs;
@@ -121,13 +132,16 @@ public final class CheckpointAgent implements Agent {
         this.counters = counters;
         this.errors = errors;
         this.clock = clock;
-        retention = JournalRetention.withoutWaiting(config.directory());
+        retention = JournalRetention.withoutWaiting(config);
+        directory = config.directory().toFile();
+        freeLengthMin = new DiskReserve(config.freeFloorBytes(), config.segmentLength()).writeFloor();
         keptData = new KeptDataMonitor(config, counters);
         last = journal.recovered().end();
         segmentLast = journal.segment();
         segmentRetained = segmentLast;
         triedNs = clock.nanoTime();
         writtenNs = triedNs;
+        spaceCheckedNs = triedNs;
         syncRequestedNs = triedNs;
         final long lastUsedNs = TimeUnit.MILLISECONDS.toNanos(journal.lastUsedMs());
         retentionClock = new RetentionClock(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
@@ -151,8 +165,12 @@ public final class CheckpointAgent implements Agent {
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();
+        if (nowNs - spaceCheckedNs >= SPACE_INTERVAL_NS) {
+            spaceCheckedNs = nowNs;
+            isLowOnSpace = directory.getUsableSpace() < freeLengthMin;
+        }
         final long waitedNs = nowNs - syncRequestedNs;
-        if (journal.isDiskFull() ? waitedNs >= INTERVAL_NS : isKeptDataLarge() && waitedNs >= EXCESS_INTERVAL_NS) {
+        if (isDiskFull() ? waitedNs >= INTERVAL_NS : isKeptDataLarge() && waitedNs >= EXCESS_INTERVAL_NS) {
             syncRequestedNs = nowNs;
             positionToSync = journal.position();
         }
@@ -252,7 +270,11 @@ public final class CheckpointAgent implements Agent {
      * Returns whether the disk is full and retention could help. A small checkpoint can let it remove many segments.
      */
     private boolean isSpaceNeeded() {
-        return config.isTrimmed() && journal.isDiskFull();
+        return config.isTrimmed() && isDiskFull();
+    }
+
+    private boolean isDiskFull() {
+        return isLowOnSpace || journal.isDiskFull();
     }
 
     /** Removes some old history. Returns false if there is no more. */
