@@ -14,6 +14,7 @@ import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.journal.recovery.RecoveryPlan;
 import io.fencegate.journal.recovery.StartOrder;
 import io.fencegate.journal.recovery.StartSteps;
+import io.fencegate.journal.segment.Segment;
 import io.fencegate.journal.segment.SegmentMaker;
 import io.fencegate.journal.segment.Segments;
 import java.io.IOException;
@@ -417,7 +418,28 @@ public final class Journal implements AutoCloseable {
         return segments.isFull();
     }
 
-    /** {@return whether a trim fits; trims leave half of the space reserved for fences. The appender's thread only} */
+    /** {@return the bytes of the disk reserve that snapshot chunks may still use on a full disk} */
+    public long snapshotReserveLength() {
+        return segments.snapshotReserveLength();
+    }
+
+    /**
+     * Checks whether snapshot chunks fit in the allocated part of the disk reserve. The appender's thread only.
+     *
+     * @param count of the records in the batch
+     * @param payloadLength of all of them together
+     * @return false if {@link #requestRoomForChunks} is needed
+     */
+    public boolean hasRoomForChunks(final int count, final int payloadLength) {
+        return segments.hasRoomForChunks(Segment.batchLength(count, payloadLength));
+    }
+
+    /** {@return whether {@link #tend} will allocate more of the disk reserve for snapshot chunks} */
+    public boolean requestRoomForChunks() {
+        return segments.requestRoomForChunks();
+    }
+
+    /** {@return whether a trim or a deletion fits; they leave some space to opens. The appender's thread only} */
     public boolean hasRoomForTrim() {
         return appender().hasRoom(0) || segments.hasHalfOfFenceReserve();
     }

@@ -22,6 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * failed append the queue's state is unknown: the appender rejects further appends and the process must stop.
  */
 public final class JournalAppender {
+    private static final int DELETION_CRC = -1;
+
     private final Segments segments;
     private final FenceLog fenceLog;
     private final long generation;
@@ -81,7 +83,7 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends an accepted write.
+     * Appends an accepted write. A deletion may use the same space as a {@linkplain #appendTrimmed trim}.
      *
      * @param handle of the resource
      * @param token of the write
@@ -103,12 +105,13 @@ public final class JournalAppender {
         RecordEncoder.checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
         final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
         followed.onWrite(handle, position + 1);
+        final boolean isDeletion = length == 0 && payloadCrc == DELETION_CRC;
         if (isCopyOnWrite) {
             // Encoding in place makes stores that span two pages.
             nextEncoder().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
-            return append(recordLength, false);
+            return append(recordLength, isDeletion);
         }
-        final Segment segment = claim(recordLength, false);
+        final Segment segment = claim(recordLength, isDeletion);
         nextEncoder()
                 .wrap(segment.mapped(), segment.recordOffset())
                 .encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);

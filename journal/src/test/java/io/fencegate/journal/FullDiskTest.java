@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentTrim;
 import io.fencegate.journal.recovery.RecordView;
@@ -19,6 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,7 @@ class FullDiskTest {
     private Path disk;
     private long token;
     private long sequence;
+    private long nowNs;
 
     @AfterEach
     void unmount() throws Exception {
@@ -79,6 +84,79 @@ class FullDiskTest {
         }
         assertNull(JournalVerifier.verify(config.directory()).violation());
         startsWhereNothingIsLeftForWrites(config);
+    }
+
+    @Test
+    void chunksAndThenTrimsAndDeletionsUseTheirPartsOfTheReserve() throws Exception {
+        mount("tmpfs", 40);
+        final JournalConfig config = new JournalConfig(disk.resolve("journal"), MEBIBYTE, 24 * MEBIBYTE, 64 << 10);
+        final byte[] chunk = new byte[32 << 10];
+        fill(disk.resolve("ballast"), 12 * MEBIBYTE);
+        try (Journal journal = Journal.open(config, rig)) {
+            raise(journal);
+            writeUntilFull(journal);
+            while (journal.hasRoomForChunks(1, chunk.length) || journal.requestRoomForChunks()) {
+                maintain(journal);
+                if (journal.hasRoomForChunks(1, chunk.length)) {
+                    appendChunk(journal, chunk);
+                }
+                assertFalse(journal.appender().hasRoom(chunk.length)
+                        || journal.appender().hasRoomForBatch(1, chunk.length));
+            }
+            assertEquals(16 * MEBIBYTE, Files.getFileStore(disk).getUsableSpace(), MEBIBYTE);
+
+            final UnsafeBuffer empty = new UnsafeBuffer(new byte[0]);
+            while (journal.hasRoomForTrim()) {
+                for (int i = 0; i < 50; i++) {
+                    journal.appender().appendTrimmed(0, token, 0);
+                    journal.appender().appendAccepted(0, token, ++sequence, -1, empty, 0, 0);
+                }
+                maintain(journal);
+            }
+            assertEquals(13 * MEBIBYTE, Files.getFileStore(disk).getUsableSpace(), MEBIBYTE);
+            assertEquals(0, journal.snapshotReserveLength());
+            raise(journal);
+
+            assertEquals(0, run("mount", "-o", "remount,size=64m", disk.toString()));
+            maintain(journal);
+            assertTrue(journal.appender().hasRoom(chunk.length));
+        }
+        assertNull(JournalVerifier.verify(config.directory()).violation());
+    }
+
+    private void maintain(final Journal journal) {
+        nowNs = Math.max(nowNs, System.nanoTime()) + TimeUnit.SECONDS.toNanos(1);
+        journal.seal();
+        journal.tend(nowNs);
+    }
+
+    private void appendChunk(final Journal journal, final byte[] chunk) {
+        final CRC32C crc = new CRC32C();
+        crc.update(chunk);
+        journal.appender().beginBatch(1, chunk.length, RecordFlags.CHUNK);
+        journal.appender()
+                .appendInBatch(0, token, ++sequence, (int) crc.getValue(), new UnsafeBuffer(chunk), 0, chunk.length);
+    }
+
+    @Test
+    void onAFullDiskRetentionFreesEvenASmallShareOfTheKeptRecords() {
+        try (KeptRig kept = new KeptRig(temporary.resolve("journal"))) {
+            final KeptRig.Resource resource = kept.open().trim(0);
+            for (int record = 0; record < 40; record++) {
+                resource.write(1, 60_000);
+            }
+            kept.retain();
+            resource.trim(2);
+            kept.checkpoint();
+            final long before = KeptRig.list(kept.path).length();
+            JournalRetention.withoutWaiting(JournalRig.config(kept.path)).keepFrom(1, Long.MAX_VALUE);
+            assertEquals(before, KeptRig.list(kept.path).length());
+
+            JournalRetention.withoutWaiting(new JournalConfig(kept.path, MEBIBYTE, Long.MAX_VALUE >> 1, 64 << 10))
+                    .keepFrom(1, Long.MAX_VALUE);
+            assertTrue(KeptRig.list(kept.path).length() < before - 2 * 60_000);
+            kept.assertKept(kept.path);
+        }
     }
 
     @Test

@@ -133,12 +133,13 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                 .isIpcIngressAllowed(true)
                 .egressChannel("aeron:ipc?term-length=64k")
                 .clusterTimeConsumerSupplier(consensus -> new Confirmations(
-                        consensus,
-                        endpoints,
-                        staleLeaders,
-                        memberContext.disk()::isLow,
-                        memberContext.quorum(),
-                        doorbell::wake));
+                                consensus,
+                                endpoints,
+                                staleLeaders,
+                                memberContext.disk()::isLow,
+                                memberContext.quorum(),
+                                doorbell::wake)
+                        .withSpareLength(memberContext.disk()::spareLength));
     }
 
     @Override

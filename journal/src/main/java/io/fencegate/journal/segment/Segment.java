@@ -57,6 +57,7 @@ public final class Segment {
     private final int begin;
     private int batchDocument;
     private int batchFirstLength;
+    private boolean isInReserve;
     private volatile long positionLast;
     private volatile Segment next;
 
@@ -202,6 +203,16 @@ public final class Segment {
     /** Returns the offset after the last record. Exact only on the event loop thread. */
     public int end() {
         return end.getPlain();
+    }
+
+    /** Notes that the segment was allocated from the disk reserve. Call it before other threads see the segment. */
+    Segment inReserve() {
+        isInReserve = true;
+        return this;
+    }
+
+    boolean isInReserve() {
+        return isInReserve;
     }
 
     Segment next() {

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The segments of the generation being written. The next segment is allocated in the background, so the event loop
- * switches to it by swapping a reference. Segments are allocated only here, and only above the disk reserve, except at
- * start-up.
+ * switches to it by swapping a reference. Segments are allocated only here. On a full disk, short ones are taken from the
+ * {@link DiskReserve} on demand; they take no ordinary writes until there is space again.
  *
  * <p>{@link #take}, {@link #hasRoom}, {@link #hasRoomForFence} and {@link #recordsMax} belong to the event loop thread,
  * {@link #tend} to the segment agent, and {@link #seal} to the sealing agent. Any thread may call the getters, and any
@@ -36,6 +36,9 @@ public final class Segments implements AutoCloseable {
     /** The prepared bytes that are reserved for fences while the file system refuses further pages. */
     private static final int FENCE_PAGES_LENGTH = 32 << 10;
 
+    /** A segment in the disk reserve has this share of the usual length, so that little of it stays unused. */
+    private static final int RESERVE_SEGMENT_DIVISOR = 16;
+
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
 
     private final SegmentMaker maker;
@@ -43,6 +46,8 @@ public final class Segments implements AutoCloseable {
     private final int length;
     private final int fileLength;
     private final long freeFloorBytes;
+    private final DiskReserve reserve;
+    private final int reserveSegmentLength;
     private final boolean isSynced;
     private final boolean refusesWhenExhausted;
     private final SegmentSync sync;
@@ -50,6 +55,11 @@ public final class Segments implements AutoCloseable {
     private volatile boolean isFull;
     private volatile boolean arePagesRefused;
     private volatile boolean isExhausted;
+    private volatile boolean isWantedForChunks;
+
+    /** On a full disk: the free bytes that snapshot chunks may use; negative if there are none. */
+    private volatile long spareLength = -1;
+
     private long spaceCheckedNs;
     private long lastAttemptNs;
     private long pagesAttemptNs;
@@ -95,6 +105,8 @@ public final class Segments implements AutoCloseable {
         this.length = length & -PAGE_LENGTH;
         fileLength = Math.max(this.length, Segment.FILE_LENGTH_MIN);
         this.freeFloorBytes = freeFloorBytes;
+        reserve = new DiskReserve(freeFloorBytes, this.length);
+        reserveSegmentLength = Math.max(length / RESERVE_SEGMENT_DIVISOR & -PAGE_LENGTH, Segment.FILE_LENGTH_MIN);
         this.isSynced = isSynced;
         // A continued generation has no start record, and a replica appends nothing to a segment that is only for
         // fences.
@@ -183,7 +195,33 @@ public final class Segments implements AutoCloseable {
 
     /** Returns whether a batch of this {@link Segment#batchLength} can be appended now. */
     public boolean hasRoomForBatch(final int batchLength) {
-        return hasRoom(batchLength) || !isExhausted && !arePagesRefused && current.fitsBatch(batchLength);
+        return hasRoom(batchLength)
+                || !isExhausted && !arePagesRefused && takesWrites(current) && current.fitsBatch(batchLength);
+    }
+
+    /** Returns the bytes that snapshot chunks may still use while the disk is full. */
+    public long snapshotReserveLength() {
+        final long spare = spareLength;
+        return spare < 0 || isExhausted || arePagesRefused ? 0 : spare + allocatedLength();
+    }
+
+    /** Returns whether snapshot chunks of this {@link Segment#batchLength} fit in a segment that is allocated. */
+    public boolean hasRoomForChunks(final int batchLength) {
+        return current.fitsBatch(batchLength) || current.next() != null;
+    }
+
+    /** Asks for a segment for snapshot chunks, and returns false if the disk reserve cannot spare one. */
+    public boolean requestRoomForChunks() {
+        if (spareLength < reserveSegmentCost()) {
+            // Another segment may have been added just before the spare length fell.
+            return current.next() != null;
+        }
+        isWantedForChunks = true;
+        return true;
+    }
+
+    private boolean takesWrites(final Segment segment) {
+        return segment != null && !(segment.isInReserve() && isFull);
     }
 
     /** Returns whether a write or refusal record of this length can be appended now. */
@@ -194,9 +232,9 @@ public final class Segments implements AutoCloseable {
         final Segment segment = current;
         if (arePagesRefused) {
             final int wanted = recordLength + FENCE_PAGES_LENGTH;
-            return segment.fitsWrite(wanted) && segment.hasPagesFor(wanted);
+            return takesWrites(segment) && segment.fitsWrite(wanted) && segment.hasPagesFor(wanted);
         }
-        return segment.fitsWrite(recordLength) || segment.next() != null;
+        return takesWrites(segment.fitsWrite(recordLength) ? segment : segment.next());
     }
 
     /** Returns whether at least half of the space that is reserved for fences is left. */
@@ -294,27 +332,55 @@ public final class Segments implements AutoCloseable {
 
     private int prepare(final long nowNs) {
         final Segment last = current;
-        if (last.next() != null
-                || last.number() - sync.oldestNumber() >= UNSEALED_MAX
-                || isFull && nowNs - lastAttemptNs < RETRY_INTERVAL_NS) {
+        final boolean isRetryDue = isWantedForChunks || nowNs - lastAttemptNs >= RETRY_INTERVAL_NS;
+        if (last.number() - sync.oldestNumber() >= UNSEALED_MAX || (isFull ? !isRetryDue : last.next() != null)) {
             return 0;
         }
         lastAttemptNs = nowNs;
         try {
             if (!hasSpace()) {
+                final int work = prepareInReserve(last);
                 markFull("free space would fall below the disk reserve", null);
-                return 0;
+                return work;
             }
-            last.next(create(last.number() + 1, fileLength, length));
+            if (last.next() == null) {
+                last.next(create(last.number() + 1, fileLength, length));
+            }
         } catch (final IOException e) {
+            spareLength = -1;
+            isWantedForChunks = false;
             markFull("cannot create the next segment", e);
             return 0;
         }
         if (isFull) {
             isFull = false;
+            isWantedForChunks = false;
             LOGGER.info("disk space is available again; accepting writes: store={}", store);
         }
         return 1;
+    }
+
+    /** Allocates a short segment if chunks wait for one, or before trims run out of the space reserved for fences. */
+    private int prepareInReserve(final Segment last) throws IOException {
+        final long startupLength = maker.startupReserveLength();
+        final long snapshotFloor = Math.max(reserve.snapshotFloor(), startupLength);
+        final long freeAfter = store.getUsableSpace() - reserveSegmentCost();
+        final boolean isForChunks = isWantedForChunks && freeAfter >= snapshotFloor;
+        final boolean isForFences = !last.fitsFence(last.fenceReserveLength() / 4 * 3)
+                && freeAfter >= Math.max(reserve.fenceFloor(), startupLength);
+        final boolean isDue = last.next() == null && (isForChunks || isForFences);
+        if (isDue) {
+            last.next(create(last.number() + 1, reserveSegmentLength, reserveSegmentLength)
+                    .inReserve());
+        }
+        isWantedForChunks = false;
+        spareLength = store.getUsableSpace() - snapshotFloor;
+        return isDue ? 1 : 0;
+    }
+
+    /** Allows for Chronicle's metadata, and for the file system's. */
+    private long reserveSegmentCost() {
+        return reserveSegmentLength + 2L * SegmentMaker.METADATA_LENGTH;
     }
 
     private void markFull(final String reason, final IOException cause) {
@@ -409,6 +475,12 @@ public final class Segments implements AutoCloseable {
 
     /** Returns the bytes still available for writes in the allocated segments. */
     public long reserveLength() {
+        final Segment segment = current;
+        final Segment next = segment.next();
+        return takesWrites(segment) && (next == null || takesWrites(next)) ? allocatedLength() : 0;
+    }
+
+    private long allocatedLength() {
         final Segment segment = current;
         final Segment next = segment.next();
         return Math.max(0, segment.roomForWrites()) + (next == null ? 0L : Math.max(0, next.roomForWrites()));

@@ -110,7 +110,8 @@ public final class Settings {
             Readers.size(0, 1L << 40),
             "Disk reserve: free space that the journal leaves unused, 0 to 1t."
                     + " Writes are refused with STORAGE_FULL rather than use it."
-                    + " Retention uses it for copies, and needs twice journal.segment.length.");
+                    + " Snapshots, trims, deletions and retention use it to free a full disk, and need four times"
+                    + " journal.segment.length.");
 
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_LENGTH = new Setting<>(
             "journal.retain.length",

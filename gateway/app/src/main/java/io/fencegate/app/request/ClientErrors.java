@@ -272,7 +272,9 @@ final class ClientErrors {
                 "the resource belongs to another partition than this gateway;"
                         + " list the gateways of all partitions in order, separated by semicolons, in --url, --gateway or"
                         + " client.gateway.channel (a split adds partitions)";
-            case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
+            case STORAGE_FULL ->
+                "the journal is out of disk space; free some and retry; with retention, snapshots, trims and"
+                        + " deletions of kept resources free it too";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";
             case HISTORY_CHANGED ->

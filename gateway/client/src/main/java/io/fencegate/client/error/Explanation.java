@@ -69,7 +69,11 @@ record Explanation(String problem, String advice) {
                         "The resource belongs to another partition than this gateway",
                         "List the gateways of all partitions in order, separated by semicolons, in the address or in"
                                 + " client.gateway.channel, and connect again. A split adds partitions.");
-            case STORAGE_FULL -> new Explanation("The gateway's journal is out of space", "Free disk space and retry.");
+            case STORAGE_FULL ->
+                new Explanation(
+                        "The gateway's journal is out of space",
+                        "Add disk space, or let retention free some: take snapshots of logs, and trim or delete kept"
+                                + " resources. Then retry.");
             case TOO_LARGE ->
                 new Explanation("The payload or the batch exceeds the gateway's limit", "Split it into smaller ones.");
             case CORRUPT_PAYLOAD ->

@@ -6,18 +6,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The layout of a confirmation, little-endian. Only a leader sends the fingerprint. Later versions may append fields.
+ * The layout of a confirmation, little-endian. The last field is a leader's fingerprint, or the bytes of a follower's
+ * disk reserve that snapshots may use. Earlier releases omit it. Later versions may append fields.
  *
  * <pre>
  *   0        4          6       8         16         24            32            40
  *  +--------+----------+-------+---------+----------+-------------+-------------+
- *  | format | memberId | flags | logTerm | voteTerm | logPosition | fingerprint |
+ *  | format | memberId | flags | logTerm | voteTerm | logPosition | last field  |
  *  +--------+----------+-------+---------+----------+-------------+-------------+
  * </pre>
  */
 final class ConfirmationDescriptor {
     static final int LENGTH = 32;
-    static final int LEADER_LENGTH = 40;
+    static final int FULL_LENGTH = 40;
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
@@ -40,6 +41,7 @@ final class ConfirmationDescriptor {
     private static final int VOTE_TERM_OFFSET = 16;
     private static final int LOG_POSITION_OFFSET = 24;
     private static final int FINGERPRINT_OFFSET = 32;
+    private static final int SPARE_LENGTH_OFFSET = 32;
 
     private ConfirmationDescriptor() {}
 
@@ -64,7 +66,16 @@ final class ConfirmationDescriptor {
 
     /** Returns 0 if the message has none. */
     static long fingerprint(final DirectBuffer buffer, final int offset, final int length) {
-        return length < LEADER_LENGTH ? 0 : buffer.getLong(offset + FINGERPRINT_OFFSET, LITTLE_ENDIAN);
+        return length < FULL_LENGTH ? 0 : buffer.getLong(offset + FINGERPRINT_OFFSET, LITTLE_ENDIAN);
+    }
+
+    static void spareLength(final MutableDirectBuffer buffer, final long spareLength) {
+        buffer.putLong(SPARE_LENGTH_OFFSET, spareLength, LITTLE_ENDIAN);
+    }
+
+    /** Returns 0 if the message has none. */
+    static long spareLength(final DirectBuffer buffer, final int offset, final int length) {
+        return length < FULL_LENGTH ? 0 : buffer.getLong(offset + SPARE_LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {

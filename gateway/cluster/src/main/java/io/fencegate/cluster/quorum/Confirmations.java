@@ -20,6 +20,7 @@ import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -39,7 +40,7 @@ public final class Confirmations implements LongConsumer {
     private static final int FRAGMENT_LIMIT = 64;
     private static final int NO_MEMBER = -1;
 
-    private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.LEADER_LENGTH]);
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.FULL_LENGTH]);
     private final FragmentHandler onFragment = this::onFragment;
     private final ConsensusModule.Context consensus;
     private final List<String> endpoints;
@@ -50,6 +51,7 @@ public final class Confirmations implements LongConsumer {
     private final QuorumTracker tracker;
     private final PeerStream[] peers;
     private final int memberId;
+    private LongSupplier spareLength = () -> 0;
     private Subscription subscription;
     private StepDown stepDown;
     private int leaderId = NO_MEMBER;
@@ -90,6 +92,17 @@ public final class Confirmations implements LongConsumer {
         memberId = consensus.clusterMemberId();
         tracker = new QuorumTracker(memberId, endpoints.size());
         peers = new PeerStream[endpoints.size()];
+    }
+
+    /**
+     * Also exchanges how much of its disk reserve each member can spare. Call it before the first duty cycle.
+     *
+     * @param ownSpareLength this member's, in bytes
+     * @return this exchange
+     */
+    public Confirmations withSpareLength(final LongSupplier ownSpareLength) {
+        spareLength = ownSpareLength;
+        return this;
     }
 
     @Override
@@ -168,6 +181,7 @@ public final class Confirmations implements LongConsumer {
         // Aeron never commits beyond what the leader has recorded.
         final long recorded = consensus.commitPositionCounter().get();
         tracker.onConfirmation(memberId, term, term, recorded, isLowOnSpace.getAsBoolean());
+        tracker.onSpareLength(memberId, term, spareLength.getAsLong());
         tracker.onUpgraded(memberId, true);
         final long fingerprint = state.ownFingerprint(term);
         if (!isHeartbeatDue && fingerprint == sentFingerprint) {
@@ -182,7 +196,7 @@ public final class Confirmations implements LongConsumer {
         ConfirmationDescriptor.fingerprint(message, fingerprint);
         for (final PeerStream peer : peers) {
             if (peer != null) {
-                peer.trySend(message, ConfirmationDescriptor.LEADER_LENGTH, nowMs);
+                peer.trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs);
             }
         }
     }
@@ -199,7 +213,8 @@ public final class Confirmations implements LongConsumer {
                     | (state.differsFromLeader(term) ? DIFFERS_FLAG : 0)
                     | (cannotCompare(term) ? CANNOT_COMPARE_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
-            if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
+            ConfirmationDescriptor.spareLength(message, spareLength.getAsLong());
+            if (peers[leaderId].trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs)) {
                 sentPosition = recorded;
             }
         }
@@ -262,6 +277,7 @@ public final class Confirmations implements LongConsumer {
                     senderVoteTerm,
                     ConfirmationDescriptor.logPosition(buffer, offset),
                     ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
+            tracker.onSpareLength(sender, logTerm, ConfirmationDescriptor.spareLength(buffer, offset, length));
             tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
             if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
                 tracker.onDiffers(sender, logTerm);

@@ -9,6 +9,7 @@ public final class QuorumState {
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
+    private volatile long spareLength;
     private volatile boolean areAllUpgraded;
     private volatile long confirmedLeadersTerm = QuorumTracker.NO_TERM;
     private volatile long contradictedTerm = QuorumTracker.NO_TERM;
@@ -50,6 +51,11 @@ public final class QuorumState {
     /** {@return whether a majority is low on disk space} */
     public boolean isLowOnSpace() {
         return isLowOnSpace;
+    }
+
+    /** {@return the bytes of their disk reserve that this leader and a majority can spare for snapshots} */
+    public long spareLength() {
+        return spareLength;
     }
 
     /** {@return whether every member has reported to this leader that it can apply the records that need offsets} */
@@ -159,6 +165,10 @@ public final class QuorumState {
         }
         final long position = tracker.confirmedPosition();
         final boolean isLow = tracker.isLowOnSpace();
+        if (isLow) {
+            // Nothing waits for it, so it does not count as a change.
+            spareLength = tracker.spareLength();
+        }
         final boolean areUpgraded = tracker.areAllUpgraded();
         if (leadingTerm == tracker.term()
                 && confirmedPosition == position

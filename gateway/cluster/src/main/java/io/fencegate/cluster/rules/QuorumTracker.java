@@ -16,6 +16,7 @@ public final class QuorumTracker {
 
     private final int memberId;
     private final long[] positions;
+    private final long[] spareLengths;
     private final boolean[] areLowOnSpace;
     private final boolean[] areUpgraded;
     private final boolean[] doDiffer;
@@ -31,6 +32,7 @@ public final class QuorumTracker {
     public QuorumTracker(final int memberId, final int members) {
         this.memberId = memberId;
         positions = new long[members];
+        spareLengths = new long[members];
         areLowOnSpace = new boolean[members];
         areUpgraded = new boolean[members];
         doDiffer = new boolean[members];
@@ -45,6 +47,7 @@ public final class QuorumTracker {
         term = leadingTerm;
         voteTermHighest = leadingTerm;
         Arrays.fill(positions, 0);
+        Arrays.fill(spareLengths, 0);
         Arrays.fill(areLowOnSpace, false);
         Arrays.fill(areUpgraded, false);
         Arrays.fill(doDiffer, false);
@@ -77,13 +80,19 @@ public final class QuorumTracker {
 
     /** {@return the highest log position that this member and enough others for a majority have confirmed, or 0} */
     public long confirmedPosition() {
-        long confirmed = 0;
-        for (final long candidate : positions) {
-            if (candidate > confirmed && isMajority(countFrom(candidate))) {
-                confirmed = candidate;
-            }
+        return reachedByQuorum(positions);
+    }
+
+    /** Notes how many bytes of its disk reserve a member, which may be this one, can spare for snapshots. */
+    public void onSpareLength(final int member, final long logTerm, final long spareLength) {
+        if (logTerm == term) {
+            spareLengths[member] = spareLength;
         }
-        return Math.min(confirmed, positions[memberId]);
+    }
+
+    /** {@return the bytes that this member and enough others for a majority can spare} */
+    public long spareLength() {
+        return reachedByQuorum(spareLengths);
     }
 
     /** {@return whether a majority is low on space; a minority stops when it runs out, and the others go on} */
@@ -141,10 +150,20 @@ public final class QuorumTracker {
         return term;
     }
 
-    private int countFrom(final long position) {
+    private long reachedByQuorum(final long[] values) {
+        long reached = 0;
+        for (final long candidate : values) {
+            if (candidate > reached && isMajority(countFrom(values, candidate))) {
+                reached = candidate;
+            }
+        }
+        return Math.min(reached, values[memberId]);
+    }
+
+    private static int countFrom(final long[] values, final long least) {
         int count = 0;
-        for (final long other : positions) {
-            count += other >= position ? 1 : 0;
+        for (final long other : values) {
+            count += other >= least ? 1 : 0;
         }
         return count;
     }

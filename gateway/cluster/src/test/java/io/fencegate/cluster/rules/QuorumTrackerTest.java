@@ -71,6 +71,19 @@ class QuorumTrackerTest {
         assertTrue(tracker.isLowOnSpace());
     }
 
+    @Test
+    void snapshotsGetWhatTheLeaderAndAMajorityCanSpare() {
+        final QuorumTracker tracker = leaderOf(3);
+        tracker.onSpareLength(0, 2, 900);
+        tracker.onSpareLength(1, 1, 900);
+        assertEquals(0, tracker.spareLength(), "no follower has reported in this term");
+        tracker.onSpareLength(1, 2, 100);
+        tracker.onSpareLength(2, 2, 300);
+        assertEquals(300, tracker.spareLength());
+        tracker.onSpareLength(0, 2, 50);
+        assertEquals(50, tracker.spareLength());
+    }
+
     private static QuorumTracker leaderOf(final int members) {
         final QuorumTracker tracker = new QuorumTracker(0, members);
         tracker.onTerm(2);

@@ -19,6 +19,7 @@ import io.fencegate.storage.line.RecordValues;
 import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.SessionIdentity;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -31,18 +32,19 @@ final class BatchPublisher implements Proposals {
     private static final int LENGTH_OFFSET = MessageHeaderDecoder.lengthEncodingOffset();
 
     /**
-     * While the members are low on space, fences and trims may use this many bytes of their disk reserve, so that a
-     * holder can still free space. Without a bound, they would go on until the members have to stop.
+     * Once the members can spare nothing more for snapshots, fences, trims and deletions may use this many further bytes
+     * of their disk reserve, so that a holder can still free space. Without a bound, the members would have to stop.
      */
     static final int RESERVE_LENGTH = 16 << 20;
 
-    /** Trims leave half of it to fences. */
+    /** Trims and deletions leave half of it to fences. */
     static final int TRIM_RESERVE_LENGTH = RESERVE_LENGTH / 2;
 
     private final RecordEncoder encoder = new RecordEncoder();
     private final RecordValues values = new RecordValues();
     private final UnsafeBuffer buffer;
     private final BooleanSupplier isLowOnSpace;
+    private final LongSupplier spareLength;
     private final long journalId;
     private final long generation;
 
@@ -59,7 +61,12 @@ final class BatchPublisher implements Proposals {
     private int reserveUsed;
 
     BatchPublisher(
-            final UnsafeBuffer buffer, final LogPoint end, final long generation, final BooleanSupplier isLowOnSpace) {
+            final UnsafeBuffer buffer,
+            final LogPoint end,
+            final long generation,
+            final BooleanSupplier isLowOnSpace,
+            final LongSupplier spareLength) {
+        this.spareLength = spareLength;
         this.buffer = buffer;
         this.generation = generation;
         this.isLowOnSpace = isLowOnSpace;
@@ -133,7 +140,7 @@ final class BatchPublisher implements Proposals {
     @Override
     public void onDutyCycle(final long epochNs) {
         timestampNs = epochNs;
-        if (reserveUsed > 0 && !isLowOnSpace.getAsBoolean()) {
+        if (reserveUsed > 0 && !isInFenceReserve()) {
             reserveUsed = 0;
         }
     }
@@ -175,20 +182,31 @@ final class BatchPublisher implements Proposals {
 
     @Override
     public long appendAccepted(final WriteRequest write) {
-        return add(next().encodeAccepted(
+        final int length = next().encodeAccepted(
                         write.handle(),
                         write.token(),
                         write.sequence(),
                         write.payloadCrc(),
                         write.payloadBuffer(),
                         write.payloadOffset(),
-                        write.payloadLength()));
+                        write.payloadLength());
+        return write.isDeletion() ? addUsingReserve(length) : add(length);
     }
 
     @Override
     public Room roomForBatch(final int count, final int payloadLength) {
+        return isLowOnSpace.getAsBoolean() ? Room.NONE : roomInReserve(count, payloadLength);
+    }
+
+    @Override
+    public long snapshotReserveLength() {
+        return spareLength.getAsLong();
+    }
+
+    @Override
+    public Room roomInReserve(final int count, final int payloadLength) {
         final int lengthMax = payloadLength + count * (JournalLimits.APPENDED_FIXED_LENGTH + Long.BYTES - 1);
-        if (lengthMax > buffer.capacity() - HEADER_LENGTH || isLowOnSpace.getAsBoolean()) {
+        if (lengthMax > buffer.capacity() - HEADER_LENGTH) {
             return Room.NONE;
         }
         return lengthMax <= free() ? Room.AVAILABLE : Room.SOON;
@@ -269,10 +287,14 @@ final class BatchPublisher implements Proposals {
     }
 
     private long addUsingReserve(final int length) {
-        if (isLowOnSpace.getAsBoolean()) {
+        if (isInFenceReserve()) {
             reserveUsed += length;
         }
         return add(length);
+    }
+
+    private boolean isInFenceReserve() {
+        return isLowOnSpace.getAsBoolean() && spareLength.getAsLong() == 0;
     }
 
     private long add(final int length) {

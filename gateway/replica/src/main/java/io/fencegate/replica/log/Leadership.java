@@ -12,6 +12,7 @@ import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * One period in which a member decides requests. It starts when the member has applied the whole log and no other can
@@ -46,6 +47,7 @@ public final class Leadership {
      * @param memory overwritten by this period
      * @param responses sends responses; it reads records by the locators of {@code state}'s table
      * @param isLowOnSpace whether writes are refused with {@code STORAGE_FULL}
+     * @param spareLength the bytes of snapshot chunks that the members can take even then
      */
     public Leadership(
             final ReplicaState state,
@@ -53,12 +55,13 @@ public final class Leadership {
             final Settings settings,
             final Outlet responses,
             final Tally counters,
-            final BooleanSupplier isLowOnSpace) {
+            final BooleanSupplier isLowOnSpace,
+            final LongSupplier spareLength) {
         state.checkEndsWithLog();
         this.state = state;
         fences = memory.fences();
         fences.copyFrom(state.fences());
-        batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
+        batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace, spareLength);
         final RulesContext context = new RulesContext(fences, settings.sealer(), batches, acks, true, settings.scope());
         rules = new LeaderRules(context, batches, state.fences(), settings.limits(), responses, counters);
         assigner = new OffsetAssigner(fences, batches);

@@ -1,7 +1,10 @@
 package io.fencegate.replica.service;
 
+import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.segment.DiskReserve;
 import java.io.File;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -12,13 +15,20 @@ public final class DiskWatch implements Agent {
     static final long INTERVAL_MS = 50;
 
     private final File directory;
-    private final long freeMin;
+    private final DiskReserve reserve;
+    private LongSupplier preallocatedLength = () -> 0;
     private volatile boolean isLow;
+    private volatile long spareLength;
 
     /** Creates the agent for the journal settings as the operator configured them. */
     public DiskWatch(final JournalConfig journal) {
         directory = journal.directory().toFile();
-        freeMin = journal.freeFloorBytes() + journal.segmentLength();
+        reserve = new DiskReserve(journal.freeFloorBytes(), journal.segmentLength());
+    }
+
+    /** Sets the journal that is on the disk. Call it before the agent starts. */
+    void watch(final Journal journal) {
+        preallocatedLength = journal::reserveLength;
     }
 
     /** The journal itself may use half of the reserve, for records that were accepted before the leader knew. */
@@ -36,9 +46,18 @@ public final class DiskWatch implements Agent {
         return isLow;
     }
 
+    /** {@return the bytes of snapshot chunks that this member can still store while it is low on space} */
+    public long spareLength() {
+        return spareLength;
+    }
+
     @Override
     public int doWork() {
-        isLow = directory.getUsableSpace() < freeMin;
+        final long free = directory.getUsableSpace();
+        // The journal will preallocate what it has used of two segments, and the Raft log stores each chunk once more.
+        final long committed = 2 * reserve.segmentLength() - preallocatedLength.getAsLong();
+        spareLength = Math.max(0, free - committed - reserve.snapshotFloor()) / 2;
+        isLow = free < reserve.writeFloor();
         return 0;
     }
 

@@ -71,6 +71,7 @@ final class Replica implements AutoCloseable {
         agents.connect();
         agents.line().standBy();
         agents.startBackground(journal, memberJournal.toSync(), bounds);
+        context.disk().watch(journal);
         agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS);
         agents.listen();
     }
@@ -90,7 +91,8 @@ final class Replica implements AutoCloseable {
                 new Leadership.Settings(agents.sealer(), config.sessions(), config.scope()),
                 agents.line().responses(info, journal.reader(), fences),
                 agents.counters(),
-                context.quorum()::isLowOnSpace);
+                context.quorum()::isLowOnSpace,
+                context.quorum()::spareLength);
     }
 
     int wakeAgents() {

@@ -43,7 +43,7 @@ class LogFormatTest implements ReplicaJournal {
 
     private final OffHeapFenceTable fences = new OffHeapFenceTable(4, 64, 1 << 16, 1);
     private final LeaderMemory memory = LeaderMemory.of(fences);
-    private final BatchPublisher leader = new BatchPublisher(memory.records(), START, 1, () -> false);
+    private final BatchPublisher leader = new BatchPublisher(memory.records(), START, 1, () -> false, () -> 0);
     private final List<String> log = new ArrayList<>();
     private final List<Long> appended = new ArrayList<>();
 

@@ -119,7 +119,7 @@ class OffsetAssignerTest {
 
     private void elect(final MemoryMember member) {
         proposed.copyFrom(member.fences);
-        batches = new BatchPublisher(memory.records(), member.state.end(), 1, () -> false);
+        batches = new BatchPublisher(memory.records(), member.state.end(), 1, () -> false, () -> 0);
         assigner = new OffsetAssigner(proposed, batches);
     }
 

@@ -31,6 +31,7 @@ class ReplicatedBatchTest {
     private final LeaderMemory memory = LeaderMemory.of(member.fences);
     private BatchPublisher leader;
     private boolean isLowOnSpace;
+    private long spareLength;
 
     @BeforeEach
     void raiseFence() {
@@ -122,6 +123,10 @@ class ReplicatedBatchTest {
         assertTrue(proposeWhile(leader::hasRoomForTrim, trim, lengthMax) >= lengthMax, "there is space");
 
         isLowOnSpace = true;
+        spareLength = 1;
+        assertTrue(proposeWhile(leader::hasRoomForTrim, trim, lengthMax) >= lengthMax, "the members can spare more");
+
+        spareLength = 0;
         final long trims = proposeWhile(leader::hasRoomForTrim, trim, lengthMax);
         assertEquals(BatchPublisher.TRIM_RESERVE_LENGTH, trims);
         final long fences = proposeWhile(leader::hasRoomForFence, () -> leader.appendFenceRaised(0, open), lengthMax);
@@ -148,7 +153,7 @@ class ReplicatedBatchTest {
     }
 
     private void elect() {
-        leader = new BatchPublisher(memory.records(), member.state.end(), 1, () -> isLowOnSpace);
+        leader = new BatchPublisher(memory.records(), member.state.end(), 1, () -> isLowOnSpace, () -> spareLength);
     }
 
     /** Returns the three entries of a batch whose records have this payload checksum. */

@@ -28,7 +28,11 @@ final class AppendFlow {
     private final WriteCheck writes;
     private final RefusalAudit refusals;
     private final Tally counters;
+    private final SnapshotQuota quota;
     private long nowNs;
+
+    /** Whether the batch that is being completed goes to the disk reserve. */
+    private boolean isInReserve;
 
     AppendFlow(final RulesContext context, final WriteCheck writes, final RefusalAudit refusals, final Tally counters) {
         this.writes = writes;
@@ -36,6 +40,7 @@ final class AppendFlow {
         this.counters = counters;
         fences = context.fences();
         recorder = context.recorder();
+        quota = new SnapshotQuota(recorder);
     }
 
     /** Returns whether a part begins or continues a batch, and its payloads add up to the announced length. */
@@ -49,6 +54,7 @@ final class AppendFlow {
 
     void onDutyCycle(final long nowNs) {
         this.nowNs = nowNs;
+        quota.onDutyCycle();
     }
 
     /** Forgets the session's unfinished batch, if it has one. */
@@ -125,7 +131,10 @@ final class AppendFlow {
             pool.find(session).onUsed(nowNs);
         }
         if (part.isLast()) {
-            return recorder.roomForBatch(part.header().count(), part.header().payloadLength());
+            final Recorder.Room room =
+                    recorder.roomForBatch(part.header().count(), part.header().payloadLength());
+            isInReserve = room == Recorder.Room.NONE;
+            return isInReserve ? quota.roomFor(part.header()) : room;
         }
         return !part.isFirst() || pool.tryTake(session, nowNs) ? Recorder.Room.AVAILABLE : Recorder.Room.SOON;
     }
@@ -180,6 +189,9 @@ final class AppendFlow {
 
     private void accept(final Answer response, final BatchHeader batch, final AppendRecords records) {
         final long position = recorder.appendBatch(batch, records);
+        if (isInReserve) {
+            quota.onAccepted(batch);
+        }
         counters.accepted(batch.payloadLength());
         // The table keeps only the last record's location, but folds every checksum into its running CRC.
         record.set(recorder.generation(), position, recorder.lastLocator());

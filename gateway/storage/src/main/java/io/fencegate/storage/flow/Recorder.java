@@ -43,7 +43,7 @@ public interface Recorder {
     /** Returns whether the journal and the fence log have room for a raised fence. */
     boolean hasRoomForFence();
 
-    /** Returns whether a trim fits. A recorder that reserves space for fences must not let trims use all of it. */
+    /** Returns whether a trim or a deletion fits. They must not use all of the space that is reserved for fences. */
     default boolean hasRoomForTrim() {
         return hasRoomForFence();
     }
@@ -60,6 +60,19 @@ public interface Recorder {
 
     /** Returns whether a batch of {@code count} records, with this many payload bytes in all, fits. */
     Room roomForBatch(int count, int payloadLength);
+
+    /** Returns the bytes of the disk reserve that snapshot chunks may still use on a full disk; by default none. */
+    default long snapshotReserveLength() {
+        return 0;
+    }
+
+    /**
+     * Like {@link #roomForBatch}, for snapshot chunks that have got {@link Room#NONE} there and are within
+     * {@link #snapshotReserveLength()}.
+     */
+    default Room roomInReserve(final int count, final int payloadLength) {
+        return Room.NONE;
+    }
 
     /**
      * Journals all records of an accepted batch at consecutive positions, so that none is ever stored without the

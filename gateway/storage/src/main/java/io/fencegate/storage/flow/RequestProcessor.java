@@ -279,7 +279,10 @@ final class RequestProcessor implements RequestHandler {
     }
 
     private Verdict decideWrite(final Session session, final WriteRequest write) {
-        return writes.decide(session, write, recorder.hasRoom(write.payloadLength()));
+        // Like a trim, a deletion is how a holder frees a full disk.
+        final boolean hasRoom =
+                write.isDeletion() ? recorder.hasRoomForTrim() : recorder.hasRoom(write.payloadLength());
+        return writes.decide(session, write, hasRoom);
     }
 
     private void accept(final Answer response, final WriteRequest write) {

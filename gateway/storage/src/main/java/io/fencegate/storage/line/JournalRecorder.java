@@ -95,6 +95,19 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
+    public long snapshotReserveLength() {
+        return journal.snapshotReserveLength();
+    }
+
+    @Override
+    public Room roomInReserve(final int count, final int payloadLength) {
+        if (journal.hasRoomForChunks(count, payloadLength)) {
+            return Room.AVAILABLE;
+        }
+        return journal.requestRoomForChunks() ? Room.SOON : Room.NONE;
+    }
+
+    @Override
     public long appendBatch(final BatchHeader batch, final AppendRecords records) {
         appender.beginBatch(batch.count(), batch.payloadLength(), batch.flags());
         for (long sequence = batch.sequence(); records.next(); sequence++) {

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
@@ -113,6 +115,53 @@ class AppendAndTrimTest implements Tally {
         assertEffects(refusal(Verdict.STALE_TOKEN, T2), "STALE_TOKEN 1");
         assertEquals(T2, last.fenceToken());
         assertEquals(0, fences.offsetNext(0));
+    }
+
+    @Test
+    void onAFullDiskTheChunksOfOneResourceLeaveHalfOfTheReserveToOthers() {
+        final Session bob = opened("ledger", T1);
+        recorder.hasRoom = false;
+        recorder.roomForBatch = Recorder.Room.NONE;
+        recorder.snapshotReserveLength = 16 * JournalLimits.APPENDED_FIXED_LENGTH;
+        append(1, ANY, "a");
+        assertEffects("STORAGE_FULL 1");
+
+        assertEquals(8, chunksAccepted(alice, 0));
+        trim(alice, 8, 8);
+        assertEquals(0, chunksAccepted(alice, 0), "a trim has freed nothing yet");
+        assertEquals(4, chunksAccepted(bob, 1));
+
+        recorder.hasRoom = true;
+        rules.onTurn(0, 0);
+        assertEquals(2, chunksAccepted(alice, 0), "the disk had space in between");
+    }
+
+    private long chunksAccepted(final Session session, final int handle) {
+        final long before = fences.offsetNext(handle);
+        do {
+            send(
+                    session,
+                    batch(handle, fences.sequenceLast(handle) + 1, ANY, 1, 0).content(1, 0, RecordFlags.CHUNK),
+                    0,
+                    "");
+            release(session);
+        } while (last.verdict() == Verdict.ACCEPTED);
+        assertEquals(Verdict.STORAGE_FULL, last.verdict());
+        return fences.offsetNext(handle) - before;
+    }
+
+    @Test
+    void aDeletionNeedsOnlyTheRoomOfATrim() {
+        final WriteRequest deletion =
+                new WriteRequest().header(0, T1, 1, PayloadCrc.DELETION).payload(text(""), 0, 0);
+        recorder.hasRoom = false;
+        recorder.hasRoomForFence = false;
+        rules.requests().onWrite(alice, deletion);
+        assertEffects("STORAGE_FULL 1");
+
+        recorder.hasRoomForFence = true;
+        rules.requests().onWrite(alice, deletion);
+        assertEffects("journal write 1", "ACCEPTED 1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
@@ -15,6 +16,7 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     boolean hasRoom = true;
     Room roomForBatch = Room.AVAILABLE;
     boolean hasRoomForFence = true;
+    long snapshotReserveLength;
     int recordsMax = Integer.MAX_VALUE;
     long epochNs;
     private long position = 1;
@@ -78,6 +80,17 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     @Override
     public Room roomForBatch(final int count, final int payloadLength) {
         return roomForBatch;
+    }
+
+    @Override
+    public long snapshotReserveLength() {
+        return snapshotReserveLength;
+    }
+
+    @Override
+    public Room roomInReserve(final int count, final int payloadLength) {
+        snapshotReserveLength -= (long) count * JournalLimits.APPENDED_FIXED_LENGTH + payloadLength;
+        return Room.AVAILABLE;
     }
 
     @Override

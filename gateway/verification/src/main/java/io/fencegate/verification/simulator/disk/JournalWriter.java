@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.disk;
 
+import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.TokenCeiling;
@@ -244,9 +245,18 @@ public final class JournalWriter implements Recorder, SyncProgress {
     /** Now and then a batch has to wait, as for the next segment. */
     @Override
     public Room roomForBatch(final int count, final int payloadLength) {
-        if (position - recovered + count > settings.recordsMax()) {
-            return Room.NONE;
-        }
+        return position - recovered + count > settings.recordsMax() ? Room.NONE : roomInReserve(count, payloadLength);
+    }
+
+    /** Snapshots get the first half of the room that fences have. */
+    @Override
+    public long snapshotReserveLength() {
+        final long records = settings.recordsMax() + settings.recordsMax() / 2 - (position - recovered);
+        return Math.max(0, records) * JournalLimits.APPENDED_FIXED_LENGTH;
+    }
+
+    @Override
+    public Room roomInReserve(final int count, final int payloadLength) {
         return ++roomRequests % BATCHES_PER_SEGMENT == 0 ? Room.SOON : Room.AVAILABLE;
     }
 

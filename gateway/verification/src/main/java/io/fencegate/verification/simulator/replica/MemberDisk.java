@@ -10,6 +10,9 @@ final class MemberDisk implements ReplicaJournal {
     private static final int INCOMPLETE_HISTORY_PERCENT = 70;
     private static final int PROVISIONAL_OFFSET_MAX = 20;
 
+    /** Enough for one snapshot and a part of the next. */
+    private static final int SPARE_LENGTH = 500;
+
     private final MemberContext context;
     private RaftLog log = new RaftLog();
     private SimulatedJournal journal = new SimulatedJournal();
@@ -100,6 +103,11 @@ final class MemberDisk implements ReplicaJournal {
 
     boolean isLowOnSpace() {
         return context.agenda().nowNs() < lowUntilNs;
+    }
+
+    /** What a leader may spend on snapshots while a majority is low on space. */
+    long spareLength() {
+        return isFull() ? 0 : SPARE_LENGTH;
     }
 
     boolean isFull() {

@@ -186,7 +186,8 @@ final class MemberService implements AutoCloseable {
                 new Leadership.Settings(sealer, context.gateway().sessions(), GatewayScope.DEFAULT),
                 frontEnd.responses(),
                 frontEnd.verdicts(),
-                this::isLowOnSpace);
+                this::isLowOnSpace,
+                disk::spareLength);
     }
 
     private boolean isLowOnSpace() {
