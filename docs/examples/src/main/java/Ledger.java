@@ -15,7 +15,9 @@ public class Ledger {
                 var held = log.takeOver()) { // waits for the lock, fences the last holder, applies the rest
             while (true) {
                 held.append("alice=-10", "bob=10"); // all or nothing; throws once fenced
-                held.snapshot(); // stores the state, and trims the history before it
+                if (balances.get("bob") % 1000 == 0) { // every 100 transfers
+                    held.snapshot(); // stores the state, and trims before the previous snapshot
+                }
                 System.out.println(balances);
                 Thread.sleep(1000);
             }

@@ -147,7 +147,7 @@ public final class DiskUseRig extends LogRig {
                     .toList());
             records += BATCH_RECORDS;
             if (records % SNAPSHOT_RECORDS == 0) {
-                held.snapshot();
+                held.snapshotAndTrim();
             }
         }
 

@@ -34,7 +34,7 @@ public final class Coverage {
         LEDGER_BATCH("ledgerBatches"),
         /** Its conditional append at a wrong offset was refused. */
         OFFSET_MISMATCH("offsetMismatches"),
-        /** It has stored a snapshot, and trimmed the records before it. */
+        /** It has stored a snapshot, and trimmed at it or at the previous one. */
         SNAPSHOT("snapshots"),
         /** A standby has loaded a snapshot. */
         SNAPSHOT_LOAD("snapshotLoads"),
