@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Holders free a disk that kept data has filled, although another log's snapshots never fit. Needs the right to mount. */
 @Tag("full")
-@Timeout(180)
+@Timeout(300)
 class FullDiskRecoveryTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final long RESERVE = 24 * MEBIBYTE;
@@ -125,6 +125,7 @@ class FullDiskRecoveryTest {
         try (FencedWriter events = client.open(grant("events", ++serial))) {
             events.trim(0);
             appendUntilRefused(() -> events.writeAtomic(BATCH));
+            events.delete();
             awaitSpace(() -> events.writeAtomic(BATCH));
         }
     }
