@@ -293,7 +293,19 @@ final class Controls {
                     "L2",
                     131,
                     300,
-                    Patch.body(CEILING_RECOVERY, "floor", "{ return $1 == 0L ? 0L : $1 + 1L; }")));
+                    Patch.body(CEILING_RECOVERY, "floor", "{ return $1 == 0L ? 0L : $1 + 1L; }")),
+            Control.of(
+                    "a release ignores its delay",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.before(SUCCESSION, "release", "{ $2 = 0L; }")),
+            Control.of(
+                    "a lease that was released with a delay goes back to its holder",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.body("io.fencegate.core.lease.LeaseEntry", "releaseAt", "{ deadlineMs = $1; }")));
 
     private Controls() {}
 }
