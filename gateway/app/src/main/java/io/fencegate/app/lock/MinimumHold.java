@@ -4,6 +4,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.engine.TickCheck;
@@ -58,7 +59,7 @@ final class MinimumHold {
      * Checks a grant that came without a wait in the queue, and releases it if another host has or may have run the tick.
      *
      * @return whether CMD is to run
-     * @throws io.fencegate.client.error.NotReachableException if that is not known
+     * @throws NotReachableException if that is not known
      */
     boolean isTickFree(final FencegateClient client, final Lease lease, final Runnable release) {
         final TickCheck check = new TickCheck(lease.grant(), minimum.toNanos(), calledNs, System.nanoTime());
@@ -74,7 +75,7 @@ final class MinimumHold {
             release.run();
         }
         if (result == TickCheck.Result.UNKNOWN) {
-            throw check.failure();
+            throw new NotReachableException(check.unknownMessage(), null);
         }
         return result == TickCheck.Result.RUN;
     }

@@ -1,7 +1,7 @@
 package io.fencegate.core.lease;
 
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.lease.command.DecodedCommand;
-import io.fencegate.core.lease.command.LastEnd;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 

@@ -2,10 +2,10 @@ package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.DecodedCommand;
-import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.sequencer.bootstrap.SealKeyState;

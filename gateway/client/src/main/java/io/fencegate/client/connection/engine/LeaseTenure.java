@@ -15,7 +15,6 @@ import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseLimits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TTL_MIN_MS = 50;
+    private static final long DELAY_MAX_MS = TimeUnit.HOURS.toMillis(24);
 
     /** Below feature level 5, a closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */
     private static final long CLOSE_WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(2);
@@ -233,7 +234,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             waiter.outage = null;
             waiter.complete(null);
         } else if (result == TickCheck.Result.UNKNOWN) {
-            waiter.completeExceptionally(tick.failure());
+            waiter.completeExceptionally(new NotReachableException(tick.unknownMessage(), null));
         }
         return result;
     }
@@ -262,7 +263,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             checkExtensible();
             final long nowNs = System.nanoTime();
             lease.extend(
-                    Math.max(LeaseLimits.TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())),
+                    Math.max(TTL_MIN_MS, LockRequest.ceilMs(ttl.toNanos())),
                     TimeUnit.NANOSECONDS.toMillis(expiryNs - nowNs),
                     nowNs);
             extension = result;
@@ -352,7 +353,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         if (loop.isReconnecting()) {
             return step;
         }
-        lease().release(granted, Math.min(LockRequest.ceilMs(delayNs), LeaseLimits.TTL_MAX_MS), nowNs);
+        lease().release(granted, Math.min(LockRequest.ceilMs(delayNs), DELAY_MAX_MS), nowNs);
         return Step.RELEASING;
     }
 

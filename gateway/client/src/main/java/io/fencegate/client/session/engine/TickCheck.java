@@ -1,9 +1,8 @@
 package io.fencegate.client.session.engine;
 
-import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.lease.command.LastEnd;
+import io.fencegate.core.grant.LastEnd;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -76,13 +75,11 @@ public final class TickCheck {
         return delayNs <= acceptedNs ? Result.RUN : Result.UNKNOWN;
     }
 
-    /** Returns the exception for {@link Result#UNKNOWN}. */
-    public NotReachableException failure() {
-        return new NotReachableException(
-                "Gave up on a lock that was granted so late that another host may have run this tick: unreachable=sequencer"
-                        + " resource=" + grant.resource() + " delayMs=" + TimeUnit.NANOSECONDS.toMillis(delayNs)
-                        + " minimumHoldMs=" + TimeUnit.NANOSECONDS.toMillis(minimumNs)
-                        + ". A minimum hold time of twice the connection's timeout avoids this.",
-                null);
+    /** Returns the error message for {@link Result#UNKNOWN}. */
+    public String unknownMessage() {
+        return "Gave up on a lock that was granted so late that another host may have run this tick:"
+                + " unreachable=sequencer resource=" + grant.resource() + " delayMs="
+                + TimeUnit.NANOSECONDS.toMillis(delayNs) + " minimumHoldMs=" + TimeUnit.NANOSECONDS.toMillis(minimumNs)
+                + ". A minimum hold time of twice the connection's timeout avoids this.";
     }
 }

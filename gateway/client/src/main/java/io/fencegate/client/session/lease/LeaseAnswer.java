@@ -3,9 +3,9 @@ package io.fencegate.client.session.lease;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LastEnd;
 import io.fencegate.core.registry.RegistryPage;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.fencegate.client.session.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.lease.command.LastEnd;
+import io.fencegate.core.grant.LastEnd;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

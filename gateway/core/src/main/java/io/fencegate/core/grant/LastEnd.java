@@ -1,7 +1,7 @@
-package io.fencegate.core.lease.command;
+package io.fencegate.core.grant;
 
 /**
- * When the last lease of a resource ended.
+ * Internal: when the last lease of a resource ended.
  *
  * @param agoMs no lease of the resource has ended more recently than this, in milliseconds of the leader's wall
  *     clock
