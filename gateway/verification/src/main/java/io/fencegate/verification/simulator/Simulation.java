@@ -64,6 +64,7 @@ public final class Simulation {
     private final Plan plan;
     private final WorldSettings settings;
     private final Chance chance;
+    private final Chance releaseDelays;
     private final Agenda agenda = new Agenda();
     private final FaultTally tally = new FaultTally();
     private final History history;
@@ -82,6 +83,7 @@ public final class Simulation {
         this.plan = plan;
         settings = plan.settings();
         chance = new Chance(plan.seed()).of("world");
+        releaseDelays = chance.of("release delays");
         final boolean isReplayed = plan.has(StimulusKind.REPLAY);
         history = new History(settings.header(isReplayed));
         network = new Network(agenda, settings.network(), chance.of("network"), tally);
@@ -219,13 +221,18 @@ public final class Simulation {
     // ---- stimuli
     // --------------------------------------------------------------------------------------------------------
 
+    /** In every fifth run, most releases have a delay of up to two seconds. */
+    private long releaseDelayMs() {
+        return plan.seed() % 5 == 2 && releaseDelays.once(70) ? releaseDelays.between(1, 2000) : 0;
+    }
+
     private void carryOut(final Stimulus stimulus) {
         final SimulatedClient client = clients.get(stimulus.who() % clients.size());
         final String resource = settings.resource(stimulus.resource());
         final long amount = stimulus.amount();
         switch (stimulus.kind()) {
             case ACQUIRE -> client.acquire(resource, settings.ttlMs(), amount);
-            case RELEASE -> client.release(resource);
+            case RELEASE -> client.release(resource, releaseDelayMs());
             case CANCEL -> client.cancel(resource);
             case WRITE -> client.write(resource, (int) amount);
             case READ -> client.read(resource);

@@ -35,15 +35,12 @@ public final class SimulatedClient extends Actor {
     private static final int PAYLOADS_LENGTH_MAX = 4096;
     private static final int COMMAND_WINDOW = 3;
     private static final int HEALING_PERCENT = 80;
-    private static final int TIMED_RELEASE_PERCENT = 30;
-    private static final int RELEASE_DELAY_MAX_MS = 2000;
 
     private final Map<String, Holding> holdings = new TreeMap<>();
     private final WriterSessions writers = new WriterSessions();
     private final WindowPool windows = new WindowPool(WRITES_MAX, PAYLOADS_LENGTH_MAX);
     private final ClientWorld world;
     private final Chance chance;
-    private final Chance delays;
     private final long clientId;
     private final boolean isZombie;
     private final boolean isPolling;
@@ -88,7 +85,6 @@ public final class SimulatedClient extends Actor {
         this.gateway = new GatewayPort(this, world, clientId, jitter, calls);
         this.operator = new Operator(clientId, calls, engine.requestIds(), world.tally(), this::beginIfUp);
         this.heals = chance.of("healing").once(HEALING_PERCENT);
-        this.delays = chance.of("release delays");
     }
 
     /** Asks for a lease, unless the client has it or has asked already. */
@@ -109,9 +105,9 @@ public final class SimulatedClient extends Actor {
     }
 
     /** Releases a lease, if the client has it, now or after a delay. */
-    public void release(final String resource) {
+    public void release(final String resource, final long delayMs) {
         if (isUp()) {
-            holding(resource).release(delays.once(TIMED_RELEASE_PERCENT) ? delays.between(1, RELEASE_DELAY_MAX_MS) : 0);
+            holding(resource).release(delayMs);
             wake(0);
         }
     }
