@@ -115,7 +115,7 @@ class LostCommitTest {
             removeLeader.accept(leader);
             assertEquals(position, cluster.member(follower).position(), "only that leader had the write");
             network.heal();
-            assertEquals(position + 1, write.join(), "the new leader accepts the repeated write");
+            assertEquals(position + 2, write.join(), "the new leader journals the reopen and the repeated write");
         }
 
         return leader;

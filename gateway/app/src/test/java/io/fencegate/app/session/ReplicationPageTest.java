@@ -35,7 +35,7 @@ class ReplicationPageTest {
 
             final String digest = "fencegate journal digest" + DIR;
             Await.slowlyUntil(
-                    () -> count(shell.run(digest), "positionFirst=1 positionLast=5 ") == 3, () -> "members lag");
+                    () -> count(shell.run(digest), "positionFirst=1 positionLast=6 ") == 3, () -> "members lag");
             assertEquals(
                     1,
                     shell.run(digest)
