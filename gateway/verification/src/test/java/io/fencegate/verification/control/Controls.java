@@ -273,7 +273,7 @@ final class Controls {
             Control.of(
                     "a start ignores the token ceiling",
                     "STATE",
-                    239,
+                    877,
                     300,
                     Patch.body(CEILING_RECOVERY, "floor", "{ return 0L; }")),
             Control.of(
