@@ -15,6 +15,7 @@ import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
@@ -117,16 +118,11 @@ class RollingUpgradeTest {
 
     @Test
     void fromBa6cda11BothClustersKeepEveryLeaseAndWrite() throws Exception {
-        build("ba6cda11");
-        members = addresses(MemberEndpoints.PORTS);
-        final ChildProcess[] nodes =
-                IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
-        final String endpoints = awaitAll(nodes).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        gatewayMembers = addresses(GATEWAY_PORTS);
-        final ChildProcess[] gateways =
-                IntStream.range(0, NODES).mapToObj(node -> member(true, node)).toArray(ChildProcess[]::new);
-        final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
-        final String aeron = stage.awaitServer(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        final Clusters old = startClusters("ba6cda11");
+        final ChildProcess[] gateways = old.gateways();
+        final String endpoints = old.endpoints();
+        final String channel = old.channel();
+        final String aeron = old.aeron();
         final String[] connection = {"--gateway=" + channel, "--aeron-dir=" + aeron};
         final String early = "--ticket="
                 + Programs.fencegate("", "acquire", "early", "--ttl=1h", "--sequencer=" + endpoints)
@@ -140,7 +136,7 @@ class RollingUpgradeTest {
         final String[] write = {"write", "by-new-client", "--ticket=" + ticket, "--gateway=" + channel, memory()};
         Programs.fencegate("old", write);
 
-        upgradeLeaderLast("sequencer", nodes, node -> node(false, node));
+        upgradeLeaderLast("sequencer", old.nodes(), node -> node(false, node));
         final int first = (leader() + 1) % NODES;
         assertJournalsAgreeUpTo(1, positionOf(filled));
         retainOnRelease(first, positionOf(filled));
@@ -149,19 +145,94 @@ class RollingUpgradeTest {
         assertTrue(refusal.contains("UNSUPPORTED"), refusal);
         final String unnumbered = call(connection, "mixed", "write", "early", early);
         assertFalse(unnumbered.contains("offset="), unnumbered);
-        for (int i = 1; i < NODES; i++) {
-            final int node = (first + i) % NODES;
-            gateways[node].close();
-            progress("go");
-            gateways[node] = ready(member(false, node)).process();
-            progress("go");
-        }
+        upgradeOtherMembers(gateways, first);
 
         stopLoadAndReadItsWrites(channel, aeron);
         Programs.fencegate("", "renew", ticket, "--sequencer=" + endpoints);
         final String receipt = Programs.fencegate("new", write).strip();
         assertTrue(receipt.contains(" sequence=2 "), receipt);
         assertJournalsAgreeUpTo(positionOf(filled), assertOffsetsSurviveALeaderChange(gateways, connection, early));
+    }
+
+    @Test
+    void fromE52a50a0BothReleasesLeadOneLogThroughout() throws Exception {
+        final Clusters old = startClusters("e52a50a0");
+        load = launch(
+                "load",
+                true,
+                List.of(ReleasedLoad.class.getName(), old.aeron(), old.endpoints(), old.channel(), "true"));
+        progress("go");
+        final String sequencer = "--sequencer=" + old.endpoints();
+        final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", sequencer)
+                .strip();
+        final String[] connection = {"--gateway=" + old.channel(), "--aeron-dir=" + old.aeron()};
+        call(connection, "old", "write", "by-new-client", "--ticket=" + ticket, "--if-next=0");
+        final List<String> ledger = new ArrayList<>();
+        leadOnBothReleases(ledger);
+
+        upgradeLeaderLast("sequencer", old.nodes(), node -> node(false, node));
+        while (nodesAtNewestLevel() < NODES) {
+            progress("go");
+        }
+        final int first = (leader() + 1) % NODES;
+        leadAmongOldMembers(old.gateways(), first);
+        leadOnBothReleases(ledger);
+        upgradeOtherMembers(old.gateways(), first);
+        leadOnBothReleases(ledger);
+        assertEquals(String.join(",", ledger), leadOnRelease());
+
+        stopLoadAndReadItsWrites(old.channel(), old.aeron());
+        Programs.fencegate("", "renew", ticket, sequencer);
+        final String receipt = call(connection, "new", "write", "by-new-client", "--ticket=" + ticket, "--if-next=1");
+        assertJournalsAgreeUpTo(1, positionOf(receipt));
+    }
+
+    /** Three sequencer nodes, three gateway members, and a media driver for clients. */
+    private record Clusters(
+            ChildProcess[] nodes, ChildProcess[] gateways, String endpoints, String channel, String aeron) {}
+
+    private Clusters startClusters(final String commit) throws Exception {
+        build(commit);
+        members = addresses(MemberEndpoints.PORTS);
+        final ChildProcess[] nodes =
+                IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
+        final String endpoints = awaitAll(nodes).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        gatewayMembers = addresses(GATEWAY_PORTS);
+        final ChildProcess[] gateways =
+                IntStream.range(0, NODES).mapToObj(node -> member(true, node)).toArray(ChildProcess[]::new);
+        final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
+        final String aeron = stage.awaitServer(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        return new Clusters(nodes, gateways, endpoints, channel, aeron);
+    }
+
+    /** Each release's client starts from the other's snapshots and trims, and adds its own. */
+    private void leadOnBothReleases(final List<String> ledger) throws InterruptedException {
+        ledger.addAll(List.of("a", "b"));
+        assertEquals(String.join(",", ledger), leadOnRelease("a", "snapshot", "b"));
+        ledger.addAll(List.of("c", "d", "e"));
+        try (FencegateConnection gate = FencegateConnection.connect(url())) {
+            assertEquals(ledger, ReleasedLedger.lead(gate, "ledger", List.of("c", "snapshot", "d", "snapshot", "e")));
+        }
+    }
+
+    private String leadOnRelease(final String... steps) {
+        final List<String> main = new ArrayList<>(List.of(ReleasedLedger.class.getName(), url(), "ledger"));
+        main.addAll(List.of(steps));
+        return launch("ledger", true, main).await(TIMEOUT_MS);
+    }
+
+    private String url() {
+        return "fencegate://" + members + "?timeout=90s&gateway=" + gatewayMembers;
+    }
+
+    private void upgradeOtherMembers(final ChildProcess[] gateways, final int upgraded) {
+        for (int i = 1; i < NODES; i++) {
+            final int node = (upgraded + i) % NODES;
+            gateways[node].close();
+            progress("go");
+            gateways[node] = ready(member(false, node)).process();
+            progress("go");
+        }
     }
 
     /** The system property {@code release.COMMIT} may name a checkout of the commit that is built already. */
