@@ -45,6 +45,8 @@ final class LogUser {
     private final SimulatedReader reader;
     private TakeOver takeOver = TakeOver.NONE;
     private Trim trimDue;
+    private long snapshotPrevious;
+    private int snapshots;
 
     /** The steps of a take-over. */
     private enum TakeOver {
@@ -143,7 +145,10 @@ final class LogUser {
             if (window.verdict() == Verdict.OFFSET_MISMATCH) {
                 client.count(FaultKind.CONDITION_FAILED);
             } else if (isAccepted && (batch.flags() & RecordFlags.CHUNK_LAST) != 0) {
-                trimDue = new Trim(window.offset() + 1 - CHUNKS.size());
+                // By turns at the new snapshot, and at the previous one.
+                final long snapshot = window.offset() + 1 - CHUNKS.size();
+                trimDue = new Trim(snapshots++ % 2 == 0 ? snapshot : snapshotPrevious);
+                snapshotPrevious = snapshot;
             }
         } else if (takeOver == TakeOver.MARKING) {
             takeOver = isAccepted ? TakeOver.CATCHING_UP : TakeOver.NONE;
