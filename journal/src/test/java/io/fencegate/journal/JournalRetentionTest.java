@@ -145,7 +145,8 @@ class JournalRetentionTest {
         final JournalDirectory directory = new JournalDirectory(temporary);
         final Path history = directory.trimmed(directory.trimmed().get(0));
         final byte[] bytes = Files.readAllBytes(history);
-        bytes[bytes.length - 12] ^= 1;
+        // The last byte of the first entry's checksum, after the header of 104 bytes.
+        bytes[107] ^= 1;
         Files.write(history, bytes);
         final Replay young = Replay.of(temporary).resource("young");
         assertThrows(JournalCorruptException.class, () -> positions(young), "or it would be silent of some");
