@@ -250,6 +250,75 @@ class FetchCursorTest {
     }
 
     @Test
+    void aRecordWithTheSameGenerationAndPositionMayStillBeAnother() {
+        resource.append("lost");
+        final FetchCursor cursor = follow(0);
+        fetch(cursor);
+        final ModelResource rolledBack = new ModelResource();
+        rolledBack.append("other");
+        rolledBack.append("next");
+        cursor.onConnectionLost();
+        rolledBack.serve(cursor);
+        assertEquals(List.of(), drain(cursor));
+        assertEquals(Verdict.HISTORY_CHANGED, cursor.failure());
+    }
+
+    @Test
+    void aConfirmedCursorNamesTheGatewaysGeneration() {
+        resource.append("a");
+        final FetchCursor cursor = follow(0);
+        fetch(cursor);
+        cursor.onConnectionLost();
+        resource.generation = 5;
+        fetch(cursor);
+        assertEquals(5, cursor.generationLast(), "retention may remove generation 1");
+    }
+
+    @Test
+    void trimmedChunksArePassedOnlyTogetherWithTheNextRecord() {
+        resource.append("a");
+        final FetchCursor cursor = follow(0);
+        fetch(cursor);
+        resource.appendChunk(RecordFlags.CHUNK_FIRST, "unfinished");
+        resource.offsetFirst = 2;
+        resource.offsetError = 1;
+        fetch(cursor);
+        assertEquals(2, cursor.recordOffset());
+        assertEquals(1, cursor.markDelivered().offset);
+
+        cursor.onConnectionLost();
+        resource.generation++;
+        resource.offsetFirst = 0;
+        resource.offsetError = 0;
+        resource.records.remove(1);
+        resource.append("in the chunk's place");
+        assertEquals(List.of("1=in the chunk's place"), fetch(cursor));
+    }
+
+    @Test
+    void aReadEndsIfPowerLossTakesRecordsThatItHasNotReached() {
+        resource.append("a");
+        resource.append("lost");
+        resource.countMax = 1;
+        final FetchCursor cursor = new FetchCursor(LogPosition.at(0), false, Snapshots.SKIP);
+        fetch(cursor);
+        cursor.onConnectionLost();
+        resource.records.remove(1);
+        fetch(cursor);
+        assertTrue(cursor.isEnded());
+        assertNull(cursor.failure());
+    }
+
+    /** Stored bookmarks hold it. */
+    @Test
+    void theFingerprintNeverChanges() {
+        resource.append("a");
+        final FetchCursor cursor = follow(0);
+        fetch(cursor);
+        assertEquals(-5290280657638309765L, cursor.records().positionAfter().fingerprint());
+    }
+
+    @Test
     void onlyAnOvertakenReaderLoadsASnapshot() {
         resource.append("a");
         final FetchCursor current = new FetchCursor(LogPosition.at(0), true, Snapshots.LOAD);
