@@ -100,10 +100,17 @@ PredecessorAppends ==
 
 (* The standby as a reader. *)
 
+\* An id stands for a record's fingerprint. A restored journal may give its generation and position to another record.
+IsLast(p) == IF Broken = "a reader compares the record itself" THEN p = cursor.last[2] ELSE journal[p].id = cursor.last
+
 HistoryChanged ==
     \/ cursor.incarnation \notin {0, Incarnation(journal)} /\ ~(Broken = "a cursor names its incarnation")
     \/ /\ cursor.last # None /\ cursor.last[1] < generation /\ ~(Broken = "a cursor names its last record")
-       /\ ~\E p \in DOMAIN journal \ removed : journal[p].id = cursor.last
+       /\ ~\E p \in DOMAIN journal \ (IF Broken = "retention leaves a summary" THEN removed ELSE {}) : IsLast(p)
+
+HasLostNothing == \E p \in Live(journal) : journal[p].id = cursor.last
+
+LacksOnlyChunks == \A offset \in cursor.next..(FirstOffset - 1) : At(offset).kind \in Chunks
 
 \* Takes the record at an offset.
 Receive(offset, isLoading) ==
@@ -128,8 +135,12 @@ Fetch ==
     LET first == FirstOffset
         isSnapshot == first < NextOffset /\ At(first).kind = "first chunk"
     IN /\ holder.step \in {"following", "opened", "catching up", "ended"}
-       /\ IF HistoryChanged \/ (cursor.next < first /\ cursor.isLoading)
+       /\ IF HistoryChanged
+          THEN cursor' = NoCursor /\ violation' = IF HasLostNothing THEN "refused" ELSE violation
+          ELSE IF cursor.next < first /\ cursor.isLoading
           THEN cursor' = NoCursor /\ UNCHANGED violation
+          ELSE IF cursor.next < first /\ first < NextOffset /\ LacksOnlyChunks
+          THEN Receive(first, FALSE)
           ELSE IF cursor.next < first
           THEN \/ isSnapshot /\ Receive(first, TRUE)
                \/ Broken = "missing history is refused" /\ first < NextOffset /\ Receive(first, FALSE)

@@ -24,7 +24,8 @@ final class LogControls {
                     400,
                     1500,
                     Patch.body("io.fencegate.storage.fetch.FetchQuery", "hasCursor", "{ return false; }"),
-                    // The client would notice a position that does not rise.
+                    // The client would compare that record itself, or notice a position that does not rise.
+                    Patch.body(CURSOR, "needsLastRecord", "{ return false; }"),
                     Patch.body(CURSOR, "isInOrder", "{ return true; }")),
             Control.replicated(
                     "members keep their provisional offsets",

@@ -36,6 +36,8 @@ class ResourceLogModelTest {
             new Rule("the trim follows the last chunk", SUCCESSOR, new Size(4, 0, 0)),
             new Rule("a cursor names its incarnation", S7, new Size(4, 0, 0)),
             new Rule("a cursor names its last record", S7, new Size(2, 1, 0)),
+            new Rule("a reader compares the record itself", S7, new Size(2, 1, 0)),
+            new Rule("retention leaves a summary", S7, new Size(2, 1, 1)),
             new Rule("missing history is refused", S7, new Size(2, 0, 1)),
             new Rule("offset 0 is never loaded", S7, new Size(2, 0, 0)),
             new Rule("a reader waits for a batch's end", S9, new Size(2, 0, 0)),

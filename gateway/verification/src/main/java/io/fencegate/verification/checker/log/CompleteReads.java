@@ -8,16 +8,21 @@ import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.checker.log.AppendedRecords.Entry;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.history.Words;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * S7: a reader gets the record at its offset, and then each record's successor in the same history, unless an error that
  * has a cause ends it. Receipts and conditions mean the same offsets. Only trims may remove records, not retention.
+ * A reader may pass trimmed chunks of snapshots.
  *
  * <p>One thread.
  */
 public final class CompleteReads implements Checker {
+    private static final Set<String> CHUNK_WORDS = Set.of(Words.FIRST_CHUNK, Words.CHUNK, Words.LAST_CHUNK);
+
     /** Each reader's start or latest delivery. */
     private final Map<Reader, Event> cursors = new HashMap<>();
 
@@ -79,19 +84,32 @@ public final class CompleteReads implements Checker {
             return;
         }
         checkOffset("a reader got a record under another offset than it has", delivered, entry);
-        if (cursor.kind() == EventKind.DELIVERED) {
+        final boolean hasRecord = cursor.kind() == EventKind.DELIVERED;
+        final long offsetDue = hasRecord ? cursor.offset() + 1 : cursor.offset();
+        Entry first = entry;
+        while (first.offset > offsetDue && isTrimmedChunk(first.previous)) {
+            first = first.previous;
+        }
+        if (hasRecord) {
             check(
-                    entry.previous != null && entry.previous == records.at(cursor),
+                    first.previous != null && first.previous == records.at(cursor),
                     "a reader got a record that does not follow its previous one",
                     delivered,
                     cursor);
         } else {
             check(
-                    cursor.offset() == Event.NO_OFFSET || cursor.offset() == delivered.offset(),
+                    cursor.offset() == Event.NO_OFFSET || cursor.offset() == first.offset,
                     "a reader's first record is not the requested one",
                     delivered,
                     cursor);
         }
+    }
+
+    private boolean isTrimmedChunk(final Entry entry) {
+        final Event call = entry == null ? null : records.callOf(entry.appended);
+        return call != null
+                && CHUNK_WORDS.contains(call.word())
+                && entry.offset < trimmedHighest.getOrDefault(call.resource(), 0L);
     }
 
     private void onRefused(final Event cursor, final Event refused) {

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.client;
 
+import io.fencegate.client.session.reader.BookmarkDescriptor;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.client.session.reader.FetchResponse;
 import io.fencegate.client.session.reader.LogPosition;
@@ -34,6 +35,8 @@ final class SimulatedReader {
 
     private static final long ABSENCE_MAX_NS = TimeUnit.SECONDS.toNanos(30);
 
+    private static final int BOOKMARK_PERCENT = 50;
+
     private final PayloadCrc crc = new PayloadCrc();
     private final ClientWorld world;
     private final Actor client;
@@ -41,6 +44,7 @@ final class SimulatedReader {
     private final long number;
     private final Chance chance;
     private FetchCursor.Snapshots snapshots;
+    private FetchCursor.Origin origin = FetchCursor.Origin.INTERNAL;
 
     /** Null unless it is reading. */
     private FetchCursor cursor;
@@ -68,7 +72,9 @@ final class SimulatedReader {
 
     /** Reads from an offset, which may be a special one, without a state. */
     void read(final long offset, final boolean isFollowing) {
-        snapshots = FetchCursor.Snapshots.DELIVER;
+        final boolean hasBookmark = chance.once(BOOKMARK_PERCENT);
+        snapshots = hasBookmark ? FetchCursor.Snapshots.DELIVER_REMAINING : FetchCursor.Snapshots.DELIVER;
+        origin = hasBookmark ? FetchCursor.Origin.BOOKMARK : FetchCursor.Origin.OFFSET;
         restartAt(offset);
         resume(isFollowing);
     }
@@ -155,7 +161,7 @@ final class SimulatedReader {
 
     private void resume(final boolean follows) {
         isFollowing = follows;
-        cursor = new FetchCursor(applied, isFollowing, snapshots);
+        cursor = new FetchCursor(applied, isFollowing, snapshots, origin);
         inFlight = null;
         dueNs = 0;
     }
@@ -166,7 +172,14 @@ final class SimulatedReader {
         }
         inFlight = null;
         member = (member + 1) % world.gateways().size();
-        cursor.onConnectionLost();
+        if (origin == FetchCursor.Origin.BOOKMARK && cursor.isAccepted()) {
+            // As a new process, which has nothing but the bookmark.
+            final byte[] stored =
+                    BookmarkDescriptor.encode(resource, cursor.markDelivered().toPosition());
+            cursor = new FetchCursor(BookmarkDescriptor.decode(stored), isFollowing, snapshots, origin);
+        } else {
+            cursor.onConnectionLost();
+        }
     }
 
     private void deliver(final RecordQueue record) {
