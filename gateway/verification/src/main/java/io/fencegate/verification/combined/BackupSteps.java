@@ -16,7 +16,7 @@ import java.util.Random;
 /** Backs up a partition and restores it. Every backup is restored and compared with the model. Not thread-safe. */
 final class BackupSteps {
     /** More than a segment. */
-    private static final int WRITES_PER_SEGMENT = 350;
+    static final int WRITES_PER_SEGMENT = 350;
 
     /** A command may wait for the backup that is paused. */
     private static final long PAUSE_MS = 10_000;

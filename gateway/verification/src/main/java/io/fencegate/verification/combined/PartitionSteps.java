@@ -16,6 +16,7 @@ final class PartitionSteps {
     private final PartitionRun partition;
     private final ServerSteps servers;
     private final BackupSteps backups;
+    private final ClientSteps clients;
     private final List<Plan.Entry> entries;
     private final Random random;
 
@@ -26,6 +27,7 @@ final class PartitionSteps {
         entries = plan.entries();
         servers = new ServerSteps(partition, random);
         backups = new BackupSteps(partition, servers, random);
+        clients = new ClientSteps(partition, servers, random);
     }
 
     /**
@@ -37,6 +39,7 @@ final class PartitionSteps {
         String current = "start of " + this;
         try {
             partition.switchTo(partition.newGateway(1, true));
+            clients.awaitQuietTurn();
             for (int i = 0; i < entries.size(); i++) {
                 if (entries.get(i).partition() == partition.model().index()) {
                     current = "step " + (i + 1) + "/" + entries.size() + " " + entries.get(i);
@@ -57,7 +60,10 @@ final class PartitionSteps {
     private void take(final Step step) {
         partition.awaitWrites(1 + random.nextInt(WRITES_BETWEEN_STEPS_MAX));
         partition.awaitTurns();
-        step.run(servers, backups);
+        step.run(new Step.Actions(servers, backups, clients));
+        if (random.nextInt(6) == 0) {
+            clients.writeQuietResources();
+        }
         if (random.nextBoolean()) {
             partition.check();
         }

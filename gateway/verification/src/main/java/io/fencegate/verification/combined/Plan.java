@@ -1,6 +1,7 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.verification.combined.model.PartitionModel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * @param entries the steps in order
  */
 record Plan(Map<String, String> settings, List<Entry> entries) {
+    /** The capacity of the fence table: the resources that have records, and three more. */
+    static final int FENCES = PartitionModel.RESOURCES + 7;
+
     private static final int SINGLE = 0;
     private static final int REPLICATED = 1;
 
@@ -26,6 +30,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
 
     private static final List<Step> SHORT_SINGLE = List.of(
             Step.CHECKPOINT,
+            Step.QUIET_SPELL,
             Step.STOP,
             Step.KILL,
             Step.FILL_DISK,
@@ -77,7 +82,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
     private static Map<String, String> smallLimits() {
         return new TreeMap<>(Map.of(
                 Settings.JOURNAL_SEGMENT_LENGTH.name(), "1m",
-                Settings.FENCES_CAPACITY.name(), "10",
+                Settings.FENCES_CAPACITY.name(), Integer.toString(FENCES),
                 Settings.GATEWAY_SNAPSHOT_LENGTH.name(), "1m",
                 Settings.GATEWAY_LOG_BUDGET.name(), "2m",
                 Settings.GATEWAY_WARM_UP.name(), "0",

@@ -56,9 +56,12 @@ final class ServerSteps {
     }
 
     void retain() {
-        final long before = 1 + random.nextLong(partition.model().positionLast());
+        retain(oneOrAllNodes(), 1 + random.nextLong(partition.model().positionLast()));
+    }
+
+    void retain(final List<Gateway.Node> nodes, final long before) {
         partition.model().allowTrim(before);
-        for (final Gateway.Node node : oneOrAllNodes()) {
+        for (final Gateway.Node node : nodes) {
             product.run("journal", "retain", node.journal(), "--before", before);
         }
     }

@@ -1,31 +1,35 @@
 package io.fencegate.verification.combined;
 
 import java.util.Locale;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** What can happen to a partition while its clients write, delete and follow. */
 enum Step {
-    CHECKPOINT(2, (servers, backups) -> servers.checkpoint()),
-    RETAIN(4, (servers, backups) -> servers.retain()),
-    STOP(3, (servers, backups) -> servers.restart(true)),
-    KILL(4, (servers, backups) -> servers.restart(false)),
-    RESTART_PROXY(2, (servers, backups) -> servers.restartProxy()),
-    LOSE_WITNESS(2, (servers, backups) -> servers.loseWitness()),
-    EXHAUST_RESERVE(1, (servers, backups) -> servers.exhaustReserve()),
-    FILL_DISK(1, (servers, backups) -> servers.fillDisk()),
-    RESTART_ON_FULL_DISK(2, (servers, backups) -> servers.restartOnFullDisk()),
-    BACKUP(1, (servers, backups) -> backups.backUp()),
-    BACKUP_ACROSS_RETENTION(1, (servers, backups) -> backups.backUpAcrossRetention()),
-    BACKUP_INTERRUPTED(3, (servers, backups) -> backups.backUpInterrupted()),
-    BACKUP_STOPPED(1, (servers, backups) -> backups.backUpStopped()),
-    RESTORE(1, (servers, backups) -> backups.restore()),
-    SPLIT(1, (servers, backups) -> backups.split()),
-    IMPORT(1, (servers, backups) -> servers.importJournal());
+    CHECKPOINT(2, steps -> steps.servers.checkpoint()),
+    RETAIN(4, steps -> steps.servers.retain()),
+    STOP(3, steps -> steps.servers.restart(true)),
+    KILL(4, steps -> steps.servers.restart(false)),
+    RESTART_PROXY(2, steps -> steps.servers.restartProxy()),
+    LOSE_WITNESS(2, steps -> steps.servers.loseWitness()),
+    EXHAUST_RESERVE(1, steps -> steps.servers.exhaustReserve()),
+    FILL_DISK(1, steps -> steps.servers.fillDisk()),
+    RESTART_ON_FULL_DISK(2, steps -> steps.servers.restartOnFullDisk()),
+    BACKUP(1, steps -> steps.backups.backUp()),
+    BACKUP_ACROSS_RETENTION(1, steps -> steps.backups.backUpAcrossRetention()),
+    BACKUP_INTERRUPTED(3, steps -> steps.backups.backUpInterrupted()),
+    BACKUP_STOPPED(1, steps -> steps.backups.backUpStopped()),
+    RESTORE(1, steps -> steps.backups.restore()),
+    SPLIT(1, steps -> steps.backups.split()),
+    IMPORT(1, steps -> steps.servers.importJournal()),
+    QUIET_SPELL(3, steps -> steps.clients.quietSpell());
+
+    /** What carries out the steps of one partition. */
+    record Actions(ServerSteps servers, BackupSteps backups, ClientSteps clients) {}
 
     private final int weight;
-    private final BiConsumer<ServerSteps, BackupSteps> action;
+    private final Consumer<Actions> action;
 
-    Step(final int weight, final BiConsumer<ServerSteps, BackupSteps> action) {
+    Step(final int weight, final Consumer<Actions> action) {
         this.weight = weight;
         this.action = action;
     }
@@ -35,8 +39,8 @@ enum Step {
         return weight;
     }
 
-    void run(final ServerSteps servers, final BackupSteps backups) {
-        action.accept(servers, backups);
+    void run(final Actions actions) {
+        action.accept(actions);
     }
 
     @Override

@@ -14,6 +14,7 @@ final class Totals {
     private long reclaims;
     private long trimmed;
     private long takeOvers;
+    private long quietTurns;
     private long snapshots;
     private long largeBatches;
     private long followedByOffset;
@@ -40,6 +41,7 @@ final class Totals {
         trimmed += partition.trimmed();
         final LogLoad logs = partition.load().logs();
         takeOvers += logs.turns();
+        quietTurns += logs.quietTurns();
         snapshots += logs.snapshots();
         largeBatches += logs.largeBatches();
         followedByOffset += logs.followed();
@@ -57,6 +59,7 @@ final class Totals {
                 .with("reclaimsRetained", reclaims)
                 .with("trimmed", trimmed)
                 .with("takeOvers", takeOvers)
+                .with("quietTurns", quietTurns)
                 .with("snapshots", snapshots)
                 .with("largeBatches", largeBatches)
                 .with("followedByOffset", followedByOffset)

@@ -74,7 +74,9 @@ public final class ContentCheck {
             for (final LogModel log : model.logs()) {
                 await(gateway, log.name(), source -> tryCheck(source, client, gateway, log, to));
             }
-            await(gateway, model.ledger().name(), source -> checkNewStandby(source, client, model.ledger(), to));
+            for (final LogModel ledger : List.of(model.ledger(), model.quietLedger())) {
+                await(gateway, ledger.name(), source -> checkNewStandby(source, client, ledger, to));
+            }
         }
     }
 

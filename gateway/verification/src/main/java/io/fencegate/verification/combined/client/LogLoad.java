@@ -1,18 +1,9 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.client.LastRecord;
-import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
-import io.fencegate.client.connection.HeldLock;
-import io.fencegate.client.connection.HeldLog;
-import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.client.error.GatewayWentBackException;
-import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
-import io.fencegate.codecs.WireLimits;
-import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.combined.system.ProxyProcess;
@@ -20,37 +11,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 /**
- * Writes and follows a partition's two kept resources, and records that in the model. Two standbys take the ledger over,
+ * Writes and follows a partition's kept resources, and records that in the model. Two standbys take the ledger over,
  * append batches and take snapshots. The archive gets conditional appends and short trims, so that most of its records
- * have to outlive their segments. A {@link ProxyLoad} holds it in turns with the Java client. The counters are
- * thread-safe; otherwise one thread at a time may call it.
+ * have to outlive their segments. A {@link ProxyLoad} holds it in turns with the Java client. The quiet ledger and the
+ * queue are written only on request. The counters and requests are thread-safe; otherwise one thread at a time may call it.
  */
 public final class LogLoad {
-    private static final int SMALL_COUNT_MAX = 8;
-    private static final int SMALL_LENGTH_MAX = 100;
-
     private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong quietTurns = new AtomicLong();
     private final AtomicLong snapshots = new AtomicLong();
     private final AtomicLong largeBatches = new AtomicLong();
     private final AtomicLong followed = new AtomicLong();
-    private final List<Standby> standbys = new ArrayList<>();
     private final List<OffsetFollower> followers = new ArrayList<>();
-    private final LogModel ledger;
-    private final LogModel archive;
+    private final PartitionModel model;
     private final ProxyLoad remote;
+    private final Batches batches;
     private final Random random;
+    private volatile long quietTurnsDue;
     private FencegateConnection connection;
-
-    private record Standby(ReplicatedLog log, DigestState state) {}
+    private Standbys ledger;
+    private Standbys quietLedger;
 
     LogLoad(final PartitionModel model, final Random random) {
-        ledger = model.ledger();
-        archive = model.archive();
-        remote = new ProxyLoad(archive, ProxyProcess.portOf(model.index()), random);
+        this.model = model;
         this.random = random;
+        remote = new ProxyLoad(model.archive(), ProxyProcess.portOf(model.index()), random);
+        batches = new Batches(random);
     }
 
     /** Returns the number of records that were acknowledged through the proxy. */
@@ -58,9 +46,20 @@ public final class LogLoad {
         return remote.acknowledged();
     }
 
-    /** Returns how often both resources were held without a failure, each time with a take-over of the ledger. */
+    /** Returns how often the busy resources were held without a failure, each time with a take-over of the ledger. */
     public long turns() {
         return turns.get();
+    }
+
+    /** Has the quiet resources written once, and returns what {@link #quietTurns} will then be. */
+    public long requestQuietTurn() {
+        quietTurnsDue = quietTurns() + 1;
+        return quietTurnsDue;
+    }
+
+    /** Returns how often the quiet resources were held without a failure. */
+    public long quietTurns() {
+        return quietTurns.get();
     }
 
     /** Returns the number of complete snapshots. */
@@ -87,138 +86,87 @@ public final class LogLoad {
     void open(final FencegateConnection next) {
         close();
         connection = next;
-        standbys.addAll(List.of(newStandby(), newStandby()));
-        followers.add(new OffsetFollower(connection, ledger, followed));
-        followers.add(new OffsetFollower(connection, archive, followed));
+        ledger = new Standbys(connection, model.ledger(), random);
+        quietLedger = new Standbys(connection, model.quietLedger(), random);
+        model.logs().forEach(log -> followers.add(new OffsetFollower(connection, log, followed)));
     }
 
     void close() {
-        standbys.forEach(standby -> standby.log.close());
-        standbys.clear();
+        if (connection != null) {
+            ledger.close();
+            quietLedger.close();
+        }
         followers.forEach(OffsetFollower::close);
         followers.clear();
-    }
-
-    private Standby newStandby() {
-        final DigestState state = new DigestState();
-        return new Standby(connection.log(ledger.name(), state), state);
     }
 
     /** Holds the ledger, and then the archive through the proxy and directly. It throws what the library throws. */
     void takeTurn() throws InterruptedException {
         followers.forEach(OffsetFollower::poll);
-        holdLedger();
-        final boolean isProxyServing = remote.tryTurn(smallBatch(), smallBatch());
+        if (quietTurns() < quietTurnsDue) {
+            holdQueue();
+            quietLedger.lead(this::leadQuietLedger);
+            quietTurns.incrementAndGet();
+        }
+        ledger.lead(this::leadLedger);
+        final boolean isProxyServing = remote.tryTurn(batches.small(), batches.small());
         holdArchive();
         if (isProxyServing) {
             turns.incrementAndGet();
         }
     }
 
-    private void holdLedger() throws InterruptedException {
-        if (random.nextInt(4) == 0) {
-            // The first standby runs throughout.
-            standbys.set(1, newStandby()).log.close();
+    private void leadLedger(final Standbys.Leader leader) {
+        leader.append(batches.small());
+        if (turns() % 4 == 1) {
+            leader.snapshot();
+            snapshots.incrementAndGet();
         }
-        final Standby standby = standbys.get(random.nextInt(standbys.size()));
-        try (HeldLog held = standby.log.takeOver()) {
-            ledger.onOpened("a take-over", standby.log.nextOffset());
-            check(standby);
-            append(held, smallBatch());
-            if (turns() % 4 == 1) {
-                final int chunks = standby.log.query(standby.state::chunks);
-                ledger.addSnapshot(held.token(), chunks);
-                ledger.onAcknowledged(held.snapshot() + chunks - 1);
-                ledger.onTrimmed();
-                snapshots.incrementAndGet();
-            }
-            if (turns() % 6 == 2) {
-                append(held, largeBatch());
-                largeBatches.incrementAndGet();
-            }
-            check(standby);
-            final LastRecord last = connection.read(ledger.name()).orElseThrow();
-            ledger.onAcknowledged(last.offset());
-            ledger.onPosition(last.offset(), last.position());
+        if (turns() % 6 == 2) {
+            leader.append(batches.large());
+            largeBatches.incrementAndGet();
         }
     }
 
-    private void append(final HeldLog held, final List<byte[]> batch) {
-        send(ledger, held.token(), batch, () -> held.append(batch) + batch.size() - 1);
+    /** The first snapshot starts where the readers have been waiting, and the second one trims there. */
+    private void leadQuietLedger(final Standbys.Leader leader) {
+        leader.snapshot();
+        leader.append(batches.small());
+        leader.snapshot();
+        leader.append(batches.small());
     }
 
     private void holdArchive() throws InterruptedException {
-        try (HeldLock held = connection.lock(archive.name()).acquire()) {
-            final long next = held.nextOffset();
-            archive.onOpened("a new holder", next);
+        try (KeptTenure archive = new KeptTenure(connection, model.archive(), random)) {
+            final long next = archive.open();
             // The first trim marks the resource. Later ones often cut a batch.
-            final long before = Math.min(next, archive.offsetTrimmed() + random.nextInt(3));
-            archive.addTrim(before);
-            held.trim(before);
-            archive.onTrimmed();
-
-            requireMismatch(held, next > 0 && random.nextBoolean() ? random.nextLong(next) : next + 1, next);
-            final List<byte[]> one = batch(1, SMALL_LENGTH_MAX);
-            send(archive, held.token(), one, () -> onReceipts(List.of(held.writeIfNext(next, one.get(0)))));
-            final List<byte[]> many = smallBatch();
-            send(archive, held.token(), many, () -> onReceipts(held.writeAtomic(many)));
+            archive.trim(Math.min(next, model.archive().offsetTrimmed() + random.nextInt(3)));
+            archive.append(next);
         }
     }
 
-    private void requireMismatch(final HeldLock held, final long wrong, final long next) {
-        final String write = "a write to " + archive.name() + " at offset " + wrong + " instead of " + next;
-        try {
-            held.writeAtomicIfNext(wrong, smallBatch());
-            throw Product.violation(write + " was accepted");
-        } catch (final OffsetMismatchException refused) {
-            if (refused.nextOffset() != next) {
-                throw Product.violation(write + " was refused with another offset: " + refused.getMessage());
+    /**
+     * The first turn only marks the queue as kept, and its first records rely on that mark. Later turns trim all that the
+     * follower has handled.
+     */
+    private void holdQueue() throws InterruptedException {
+        try (KeptTenure queue = new KeptTenure(connection, model.queue(), random)) {
+            final long next = queue.open();
+            if (quietTurns() == 0 || next > 0) {
+                queue.trim(next);
+            }
+            if (quietTurns() > 0) {
+                queue.append(next);
             }
         }
-    }
-
-    private long onReceipts(final List<Receipt> receipts) {
-        receipts.forEach(receipt -> archive.onPosition(receipt.offset(), receipt.position()));
-        return receipts.get(receipts.size() - 1).offset();
-    }
-
-    /** The call returns the offset of the batch's last record. */
-    private static void send(
-            final LogModel model, final long token, final List<byte[]> batch, final LongSupplier call) {
-        model.addBatch(token, batch);
-        try {
-            model.onAcknowledged(call.getAsLong());
-        } catch (final RefusedException | LockLostException notWritten) {
-            model.onRefused();
-            throw notWritten;
-        }
-    }
-
-    private List<byte[]> smallBatch() {
-        return batch(1 + random.nextInt(SMALL_COUNT_MAX), SMALL_LENGTH_MAX);
-    }
-
-    /** Returns about a quarter of the longest batch, and now and then almost all of it. */
-    private List<byte[]> largeBatch() {
-        final int count = random.nextBoolean() ? WireLimits.BATCH_COUNT_MAX : 50;
-        return batch(count, WireLimits.BATCH_LENGTH_MAX / count / (random.nextInt(4) == 0 ? 1 : 4));
-    }
-
-    private List<byte[]> batch(final int count, final int lengthMax) {
-        final List<byte[]> batch = new ArrayList<>();
-        while (batch.size() < count) {
-            final byte[] payload = new byte[lengthMax - random.nextInt(lengthMax / 8)];
-            random.nextBytes(payload);
-            batch.add(payload);
-        }
-        return batch;
     }
 
     /** Checks the standbys and the followers, and returns whether all have caught up. The load must be paused. */
     public boolean areReadersCaughtUp() {
         try {
             return followers.stream().allMatch(OffsetFollower::poll)
-                    && standbys.stream().allMatch(standby -> check(standby) >= ledger.offsetCertain());
+                    && ledger.areCaughtUp()
+                    && quietLedger.areCaughtUp();
         } catch (final NotReachableException electing) {
             return false;
         } catch (final RefusedException | GatewayWentBackException stopped) {
@@ -226,17 +174,9 @@ public final class LogLoad {
         }
     }
 
-    /** Returns the standby's next offset. */
-    private long check(final Standby standby) {
-        return standby.log.query(() -> {
-            ledger.checkState("a standby", standby.log.nextOffset(), standby.state.digest());
-            return standby.log.nextOffset();
-        });
-    }
-
     /** Returns whether the oldest standby has stopped, as it must after a restore. The load must be paused. */
     public boolean hasNoticedRestore() {
-        final Throwable failure = OffsetFollower.failureOf(standbys.get(0).log.completion());
+        final Throwable failure = ledger.failureOfOlder();
         if (failure != null && !(failure instanceof GatewayWentBackException)) {
             throw Product.violation("a standby has stopped for another reason than the restore: " + failure);
         }

@@ -42,8 +42,8 @@ final class OffsetFollower implements AutoCloseable {
                 throw Product.violation(this + " has failed: " + failure);
             }
         } catch (final HistoryTrimmedException trimmed) {
-            if (trimmed.firstOffset() <= offsetNext) {
-                throw Product.violation(this + " was refused a record that remains: " + trimmed.getMessage());
+            if (trimmed.firstOffset() <= model.skipChunks(offsetNext)) {
+                throw Product.violation(this + " has missed no record, but was refused: " + trimmed.getMessage());
             }
             model.checkFirst(toString(), trimmed.firstOffset(), Long.MAX_VALUE);
             offsetNext = trimmed.firstOffset();

@@ -40,6 +40,7 @@ public final class WriteLoad implements AutoCloseable {
 
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong refusedAsFull = new AtomicLong();
+    private final AtomicLong shortLivedLocks = new AtomicLong();
     private final PartitionModel model;
     private final Random random;
     private final Iterator<String> shortLivedNames;
@@ -120,6 +121,11 @@ public final class WriteLoad implements AutoCloseable {
         return acknowledged.get();
     }
 
+    /** Returns the number of names that were locked once, and never written. */
+    public long shortLivedLocks() {
+        return shortLivedLocks.get();
+    }
+
     /** Returns how often the gateway has reported a full disk. */
     public long refusedAsFull() {
         return refusedAsFull.get();
@@ -161,6 +167,7 @@ public final class WriteLoad implements AutoCloseable {
     private void holdOneLock() throws InterruptedException {
         if (random.nextBoolean()) {
             connection.lock(shortLivedNames.next()).acquire().close();
+            shortLivedLocks.incrementAndGet();
             return;
         }
         // The first resources are used most, so the last ones stay deleted, or unchanged, for a long time.

@@ -17,6 +17,8 @@ public final class PartitionModel {
     private final List<ResourceModel> resources;
     private final LogModel ledger;
     private final LogModel archive;
+    private final LogModel quietLedger;
+    private final LogModel queue;
     private volatile long trimmedBefore = 1;
 
     /** Creates the model of an empty partition. */
@@ -25,6 +27,8 @@ public final class PartitionModel {
         resources = names("order-").limit(RESOURCES).map(ResourceModel::new).toList();
         ledger = new LogModel(names("ledger-").findFirst().orElseThrow());
         archive = new LogModel(names("archive-").findFirst().orElseThrow());
+        quietLedger = new LogModel(names("quiet-ledger-").findFirst().orElseThrow());
+        queue = new LogModel(names("queue-").findFirst().orElseThrow());
     }
 
     /** Returns an endless series of names that belong to this partition. */
@@ -54,15 +58,25 @@ public final class PartitionModel {
         return archive;
     }
 
+    /** Returns a resource like the ledger that is unchanged for most of the time. */
+    public LogModel quietLedger() {
+        return quietLedger;
+    }
+
+    /** Returns the quiet resource that is marked as kept long before its first record. */
+    public LogModel queue() {
+        return queue;
+    }
+
     /** Returns the kept resources. */
     public List<LogModel> logs() {
-        return List.of(ledger, archive);
+        return List.of(ledger, archive, quietLedger, queue);
     }
 
     /** Returns the highest acknowledged position, or 0. */
     public long positionLast() {
         return Math.max(
-                Math.max(ledger.positionLast(), archive.positionLast()),
+                logs().stream().mapToLong(LogModel::positionLast).max().orElseThrow(),
                 resources.stream().mapToLong(ResourceModel::positionLast).max().orElseThrow());
     }
 

@@ -1,0 +1,100 @@
+package io.fencegate.verification.combined.client;
+
+import io.fencegate.client.LastRecord;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLog;
+import io.fencegate.client.connection.ReplicatedLog;
+import io.fencegate.verification.combined.model.LogModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Two standbys of a replicated log, whose states are compared with the model. One thread at a time may call it. */
+final class Standbys implements AutoCloseable {
+    private final List<Standby> standbys = new ArrayList<>();
+    private final FencegateConnection connection;
+    private final LogModel model;
+    private final Random random;
+
+    private record Standby(ReplicatedLog log, DigestState state) {}
+
+    /** A standby that has taken over. Its writes are recorded in the model. */
+    final class Leader {
+        private final Standby standby;
+        private final HeldLog held;
+
+        private Leader(final Standby standby, final HeldLog held) {
+            this.standby = standby;
+            this.held = held;
+        }
+
+        void append(final List<byte[]> batch) {
+            Batches.send(model, held.token(), batch, () -> held.append(batch) + batch.size() - 1);
+        }
+
+        /** A log without records takes none. */
+        void snapshot() {
+            if (standby.log.nextOffset() == 0) {
+                return;
+            }
+            final int chunks = standby.log.query(standby.state::chunks);
+            model.addSnapshot(held.token(), chunks);
+            model.onAcknowledged(held.snapshot() + chunks - 1);
+            model.onTrimmed();
+        }
+    }
+
+    Standbys(final FencegateConnection connection, final LogModel model, final Random random) {
+        this.connection = connection;
+        this.model = model;
+        this.random = random;
+        standbys.addAll(List.of(newStandby(), newStandby()));
+    }
+
+    private Standby newStandby() {
+        final DigestState state = new DigestState();
+        return new Standby(connection.log(model.name(), state), state);
+    }
+
+    /** Lets either standby lead for one tenure, in which it must write. It throws what the library throws. */
+    void lead(final Consumer<Leader> tenure) throws InterruptedException {
+        if (random.nextInt(4) == 0) {
+            // The first standby runs throughout.
+            standbys.set(1, newStandby()).log.close();
+        }
+        final Standby standby = standbys.get(random.nextInt(standbys.size()));
+        try (HeldLog held = standby.log.takeOver()) {
+            model.onOpened("a take-over", standby.log.nextOffset());
+            check(standby);
+            tenure.accept(new Leader(standby, held));
+            check(standby);
+            final LastRecord last = connection.read(model.name()).orElseThrow();
+            model.onAcknowledged(last.offset());
+            model.onPosition(last.offset(), last.position());
+        }
+    }
+
+    /** Checks both states, and returns whether they have every record that is known to be stored. */
+    boolean areCaughtUp() {
+        return standbys.stream().allMatch(standby -> check(standby) >= model.offsetCertain());
+    }
+
+    /** Returns the exception with which the older standby has stopped, or null. */
+    Throwable failureOfOlder() {
+        return OffsetFollower.failureOf(standbys.get(0).log.completion());
+    }
+
+    /** Returns the standby's next offset. */
+    private long check(final Standby standby) {
+        return standby.log.query(() -> {
+            model.checkState("a standby", standby.log.nextOffset(), standby.state.digest());
+            return standby.log.nextOffset();
+        });
+    }
+
+    @Override
+    public void close() {
+        standbys.forEach(standby -> standby.log.close());
+    }
+}
