@@ -4,6 +4,8 @@ import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.combined.model.LogModel;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +35,15 @@ final class Standbys implements AutoCloseable {
             Batches.send(model, held.token(), batch, () -> held.append(batch) + batch.size() - 1);
         }
 
-        /** A log without records takes none. */
+        /** Takes a snapshot if there are records to save. Most leave the default margin. */
         void snapshot() {
-            if (standby.log.nextOffset() == 0) {
-                return;
+            if (model.hasRecordsToSave()) {
+                final int chunks = standby.log.query(standby.state::chunks);
+                final boolean leavesMargin = random.nextInt(4) > 0;
+                model.addSnapshot(held.token(), chunks, leavesMargin);
+                model.onAcknowledged((leavesMargin ? held.snapshot() : held.snapshotAndTrim()) + chunks - 1);
+                model.onTrimmed();
             }
-            final int chunks = standby.log.query(standby.state::chunks);
-            model.addSnapshot(held.token(), chunks);
-            model.onAcknowledged(held.snapshot() + chunks - 1);
-            model.onTrimmed();
         }
     }
 
@@ -72,6 +74,11 @@ final class Standbys implements AutoCloseable {
             final LastRecord last = connection.read(model.name()).orElseThrow();
             model.onAcknowledged(last.offset());
             model.onPosition(last.offset(), last.position());
+        } catch (final RefusedException refused) {
+            if (refused.verdict() == Verdict.STORAGE_FULL) {
+                model.onDiskFull();
+            }
+            throw refused;
         }
     }
 

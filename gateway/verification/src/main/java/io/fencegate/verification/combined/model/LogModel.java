@@ -18,6 +18,7 @@ public final class LogModel {
     private final String name;
     private final List<Entry> entries = new ArrayList<>();
     private final List<Trim> trims = new ArrayList<>();
+    private final List<Snapshot> snapshots = new ArrayList<>();
 
     /** The records from this offset on are in doubt. */
     private int offsetCertain;
@@ -27,6 +28,9 @@ public final class LogModel {
 
     /** A trim, with the resource's next offset when it was sent. */
     private record Trim(long before, long offsetNext, boolean isCertain) {}
+
+    /** A snapshot that is complete unless its records are dropped, from its offset to the one after it. */
+    private record Snapshot(long offset, long offsetNext) {}
 
     /** Creates the model of a resource without records. */
     public LogModel(final String name) {
@@ -76,13 +80,31 @@ public final class LogModel {
         }
     }
 
-    /** Adds a snapshot that is about to be written, and its trim. */
-    public synchronized void addSnapshot(final long token, final int chunks) {
+    /** Returns whether there are records that no snapshot covers. */
+    public synchronized boolean hasRecordsToSave() {
+        return entries.size() > newestSnapshot().offsetNext;
+    }
+
+    /** Adds a snapshot that is about to be written, and its trim: at the previous snapshot, or else at this one. */
+    public synchronized void addSnapshot(final long token, final int chunks, final boolean leavesMargin) {
+        final long previous = newestSnapshot().offset;
         final int offset = entries.size();
         for (int i = 0; i < chunks; i++) {
             entries.add(new Entry(token, CHUNK, true, digestAt(offset), 0));
         }
-        addTrim(offset);
+        snapshots.add(new Snapshot(offset, entries.size()));
+        addTrim(leavesMargin ? previous : offset);
+    }
+
+    /** Allows a trim at the newest snapshot, as a full disk causes it. The last one that was sent may be incomplete. */
+    public synchronized void onDiskFull() {
+        snapshots.stream()
+                .skip(Math.max(0, snapshots.size() - 2))
+                .forEach(snapshot -> trims.add(new Trim(snapshot.offset, snapshot.offsetNext, false)));
+    }
+
+    private Snapshot newestSnapshot() {
+        return snapshots.isEmpty() ? new Snapshot(0, 0) : snapshots.get(snapshots.size() - 1);
     }
 
     /** Adds a trim that is about to be sent. */
@@ -228,6 +250,7 @@ public final class LogModel {
     private void dropFrom(final int offset) {
         entries.subList(offset, entries.size()).clear();
         trims.removeIf(trim -> trim.offsetNext > offset);
+        snapshots.removeIf(snapshot -> snapshot.offsetNext > offset);
     }
 
     private CommandException violation(final String source, final String problem) {

@@ -64,6 +64,23 @@ class LogModelTest {
     }
 
     @Test
+    void aSnapshotTrimsAtThePreviousOneUnlessTheDiskIsFull() {
+        model.onOpened("it", 4);
+        for (final long offset : List.of(4L, 6L)) {
+            model.addSnapshot(TOKEN, 1, true);
+            model.onAcknowledged(offset);
+            model.onTrimmed();
+            model.addBatch(TOKEN, List.of(PAYLOAD));
+            model.onAcknowledged(offset + 1);
+        }
+
+        assertDoesNotThrow(() -> model.checkFirst("it", 4, 8));
+        assertRejected("lacks untrimmed records", () -> model.checkFirst("it", 6, 8));
+        model.onDiskFull();
+        assertDoesNotThrow(() -> model.checkFirst("it", 6, 8));
+    }
+
+    @Test
     void aRecordOrAStateMustMatch() {
         final long first = LogModel.digest(0, 0, TOKEN, CONTENT);
         final OffsetRecord other = new OffsetRecord(0, new StoredRecord(TOKEN, 0, CONTENT + 1), false, false);
