@@ -1,14 +1,24 @@
 package io.fencegate.verification.combined;
 
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.verification.combined.client.TimedOutWrites;
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.system.Product;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 
 /** Sequences of events that put the client library to the test. Not thread-safe. */
 final class ClientSteps {
+    private static final Duration TIMEOUT_SHORT = Duration.ofSeconds(1);
+
     private final PartitionRun partition;
     private final Product product;
     private final ServerSteps servers;
     private final Random random;
+    private int timeoutsSettled;
 
     ClientSteps(final PartitionRun partition, final ServerSteps servers, final Random random) {
         this.partition = partition;
@@ -42,5 +52,42 @@ final class ClientSteps {
         final long turns = partition.load().logs().requestQuietTurn();
         partition.load().resume();
         product.await("the quiet resources to be held", () -> partition.load().logs().quietTurns() >= turns);
+    }
+
+    /** Writes time out at a paused gateway, which then accepts them, or refuses them because its disks are full. */
+    void timeOutWrites(final boolean isDiskFull) {
+        if (isDiskFull) {
+            servers.shrinkDisks();
+        }
+        partition.pauseLoad();
+        try (FencegateConnection connection = FencegateConnection.connectInBackground(partition.url(TIMEOUT_SHORT));
+                TimedOutWrites tenure = begin(connection, isDiskFull)) {
+            servers.whilePaused(tenure::timeOut);
+            product.await("the gateway to respond again", tenure::isGatewayBack);
+            if (isDiskFull) {
+                servers.freeDisks();
+                product.supervisor().sleep(ServerSteps.SPACE_NOTICED_MS);
+            }
+            final TimedOutWrites.Outcome outcome = tenure.writeOn();
+            if (outcome == TimedOutWrites.Outcome.REFUSED && !isDiskFull) {
+                throw Product.violation("a write has failed after a timeout, although none was refused");
+            }
+            timeoutsSettled += outcome == TimedOutWrites.Outcome.UNKNOWN ? 0 : 1;
+        }
+    }
+
+    private TimedOutWrites begin(final FencegateConnection connection, final boolean isDiskFull) {
+        final ResourceModel resource = partition.model().resources().get(random.nextInt(PartitionModel.RESOURCES));
+        final List<TimedOutWrites> begun = new ArrayList<>();
+        product.await("a holder with a short timeout to write", () -> TimedOutWrites.tryBegin(
+                        connection, resource, isDiskFull, random)
+                .map(begun::add)
+                .isPresent());
+        return begun.get(0);
+    }
+
+    /** Returns how often a holder has learnt from its next write what had become of those that timed out. */
+    int timeoutsSettled() {
+        return timeoutsSettled;
     }
 }

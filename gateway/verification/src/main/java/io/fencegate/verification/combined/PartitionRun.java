@@ -10,6 +10,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.combined.system.ProxyProcess;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -121,14 +122,14 @@ final class PartitionRun implements AutoCloseable {
         }
         gateway.start();
         if (isMoved) {
-            load.connect(url());
+            load.connect(url(WriteLoad.TIMEOUT));
         }
         followers.follow(gateway);
     }
 
     /** The load uses the names of this partition only, so the first address of any other will do. */
-    private String url() {
-        return "fencegate://" + Product.SEQUENCER + "?timeout=5s&gateway="
+    String url(final Duration timeout) {
+        return "fencegate://" + Product.SEQUENCER + "?timeout=" + timeout.toMillis() + "ms&gateway="
                 + IntStream.range(0, PartitionModel.COUNT)
                         .mapToObj(index -> index == model.index() ? gateway.addresses() : "127.0.0.1:" + portOf(index))
                         .collect(Collectors.joining(";"));

@@ -80,6 +80,7 @@ final class PartitionSteps {
         partition.close();
         totals.add(partition, backups.count(), range);
         totals.addCeilingsApplied(servers.ceilingsApplied());
+        totals.addTimeoutsSettled(clients.timeoutsSettled());
     }
 
     @Override

@@ -34,6 +34,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             Step.STOP,
             Step.KILL,
             Step.FILL_DISK,
+            Step.TIME_OUT_ON_FULL_DISK,
             Step.BACKUP_ACROSS_RETENTION,
             Step.RESTORE,
             Step.SPLIT,

@@ -1,6 +1,7 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.process.ChildProcess;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
@@ -13,6 +14,9 @@ import java.util.Random;
 
 /** What operators and faults do to a running gateway. Each step leaves it running. Not thread-safe. */
 final class ServerSteps {
+    /** The gateway looks for space ten times a second. */
+    static final long SPACE_NOTICED_MS = 1_000;
+
     private static final int MEMBERS = 3;
 
     private final PartitionRun partition;
@@ -118,22 +122,43 @@ final class ServerSteps {
             gateway.stop(gateway.nodes(), random.nextBoolean());
             gateway.start();
         }
-        gateway.nodes().forEach(node -> node.disk().free());
-        // The gateway looks for space ten times a second. An open before that would use the segment of its start.
-        product.supervisor().sleep(1_000);
+        freeDisks();
+        // An open before that would use the segment of its start.
+        product.supervisor().sleep(SPACE_NOTICED_MS);
     }
 
     /** Keeps every disk below the reserve until a write is refused. */
     void exhaustReserve() {
-        final Gateway gateway = partition.gateway();
-        final long refused = partition.load().refusedAsFull();
-        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
-        partition.awaitUnderFullLoad(
-                "a write to be refused", () -> partition.load().refusedAsFull() > refused);
+        shrinkDisks();
         if (random.nextBoolean()) {
             restart(random.nextBoolean());
         }
-        gateway.nodes().forEach(node -> node.disk().free());
+        freeDisks();
+    }
+
+    /** Takes every disk below the reserve, and returns once a write is refused. */
+    void shrinkDisks() {
+        final long refused = partition.load().refusedAsFull();
+        partition.gateway().nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
+        partition.awaitUnderFullLoad(
+                "a write to be refused", () -> partition.load().refusedAsFull() > refused);
+    }
+
+    void freeDisks() {
+        partition.gateway().nodes().forEach(node -> node.disk().free());
+    }
+
+    /** Runs an action while every node has SIGSTOP. */
+    void whilePaused(final Runnable action) {
+        final List<ChildProcess> processes = partition.gateway().nodes().stream()
+                .map(node -> node.process().server().process())
+                .toList();
+        processes.forEach(ChildProcess::suspend);
+        try {
+            action.run();
+        } finally {
+            processes.forEach(ChildProcess::resume);
+        }
     }
 
     /** Leaves one disk no byte. A single gateway must keep running, and a member may stop. */

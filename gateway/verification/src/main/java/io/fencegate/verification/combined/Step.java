@@ -21,7 +21,9 @@ enum Step {
     RESTORE(1, steps -> steps.backups.restore()),
     SPLIT(1, steps -> steps.backups.split()),
     IMPORT(1, steps -> steps.servers.importJournal()),
-    QUIET_SPELL(3, steps -> steps.clients.quietSpell());
+    QUIET_SPELL(3, steps -> steps.clients.quietSpell()),
+    TIME_OUT(1, steps -> steps.clients.timeOutWrites(false)),
+    TIME_OUT_ON_FULL_DISK(2, steps -> steps.clients.timeOutWrites(true));
 
     /** What carries out the steps of one partition. */
     record Actions(ServerSteps servers, BackupSteps backups, ClientSteps clients) {}

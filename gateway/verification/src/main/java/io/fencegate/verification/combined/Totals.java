@@ -22,6 +22,7 @@ final class Totals {
     private long proxied;
     private long ticks;
     private long ceilingsApplied;
+    private long timeoutsSettled;
 
     synchronized void onStep() {
         steps++;
@@ -29,6 +30,10 @@ final class Totals {
 
     synchronized void addCeilingsApplied(final int count) {
         ceilingsApplied += count;
+    }
+
+    synchronized void addTimeoutsSettled(final int count) {
+        timeoutsSettled += count;
     }
 
     /** Adds a partition at the end of its round, with what one of its journals then holds. */
@@ -66,6 +71,7 @@ final class Totals {
                 .with("keptRead", keptRead)
                 .with("proxied", proxied)
                 .with("ticks", ticks)
-                .with("ceilingsApplied", ceilingsApplied);
+                .with("ceilingsApplied", ceilingsApplied)
+                .with("timeoutsSettled", timeoutsSettled);
     }
 }

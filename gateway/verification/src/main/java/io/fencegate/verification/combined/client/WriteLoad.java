@@ -8,12 +8,15 @@ import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
+import io.fencegate.verification.combined.system.Product;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -32,6 +35,9 @@ import java.util.function.Supplier;
  * paused. One other thread controls them.
  */
 public final class WriteLoad implements AutoCloseable {
+    /** The timeout of its connections. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private static final long REST_SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long REST_LOGS_NS = TimeUnit.MILLISECONDS.toNanos(150);
@@ -173,8 +179,12 @@ public final class WriteLoad implements AutoCloseable {
         // The first resources are used most, so the last ones stay deleted, or unchanged, for a long time.
         final List<ResourceModel> resources = model.resources();
         final ResourceModel resource = resources.get(random.nextInt(1 + random.nextInt(resources.size())));
+        final int count = random.nextInt(WRITES_PER_LOCK_MAX);
+        if (random.nextInt(4) == 0) {
+            relyOnRelease(resource, count);
+            return;
+        }
         try (HeldLock held = connection.lock(resource.name()).acquire()) {
-            final int count = random.nextInt(WRITES_PER_LOCK_MAX);
             if (random.nextBoolean()) {
                 pipeline(held, resource, count);
             } else {
@@ -201,15 +211,51 @@ public final class WriteLoad implements AutoCloseable {
     private void pipeline(final HeldLock held, final ResourceModel resource, final int count) {
         final List<CompletableFuture<Void>> outcomes = new ArrayList<>();
         try {
-            for (int i = 0; i < count; i++) {
-                final byte[] payload = nextPayload();
-                final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
-                outcomes.add(held.writeAsync(payload).thenAccept(receipt -> onAcknowledged(write, receipt)));
-            }
+            startWrites(held, resource, count, outcomes);
         } finally {
-            CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
-                    .join();
+            allOf(outcomes).join();
         }
+    }
+
+    /** Writes without looking at the futures. The block must then throw if, and only if, one of them has failed. */
+    private void relyOnRelease(final ResourceModel resource, final int count) throws InterruptedException {
+        final List<CompletableFuture<Void>> outcomes = new ArrayList<>();
+        try (HeldLock held = connection.lock(resource.name()).acquire()) {
+            startWrites(held, resource, count, outcomes);
+        } catch (final RuntimeException thrown) {
+            if (failureOf(outcomes) == null && count > 0 && outcomes.size() == count) {
+                throw Product.violation("a release has thrown, although every write was acknowledged: " + thrown);
+            }
+            throw thrown;
+        }
+        final Throwable failure = failureOf(outcomes);
+        // A release waits for the outcome of a write whose future has timed out.
+        if (failure != null && !(failure instanceof WriteUnansweredException)) {
+            throw Product.violation("a block has ended normally, although one of its writes has failed: " + failure);
+        }
+    }
+
+    private void startWrites(
+            final HeldLock held,
+            final ResourceModel resource,
+            final int count,
+            final List<CompletableFuture<Void>> outcomes) {
+        for (int i = 0; i < count; i++) {
+            final byte[] payload = nextPayload();
+            final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
+            outcomes.add(held.writeAsync(payload).thenAccept(receipt -> onAcknowledged(write, receipt)));
+        }
+    }
+
+    /** Waits for all outcomes, and returns a failure, or null. */
+    private static Throwable failureOf(final List<CompletableFuture<Void>> outcomes) {
+        return allOf(outcomes)
+                .handle((none, thrown) -> thrown == null ? null : thrown.getCause())
+                .join();
+    }
+
+    private static CompletableFuture<Void> allOf(final List<CompletableFuture<Void>> outcomes) {
+        return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new));
     }
 
     private void onAcknowledged(final Write write, final Receipt receipt) {
@@ -222,7 +268,9 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     private void requireExpected(final RuntimeException failed) {
-        if (failed instanceof CompletionException && failed.getCause() instanceof RuntimeException cause) {
+        // After a refused asynchronous write, later ones throw an IllegalStateException with that cause.
+        if ((failed instanceof CompletionException || failed instanceof IllegalStateException)
+                && failed.getCause() instanceof RuntimeException cause) {
             requireExpected(cause);
         } else if (failed instanceof RefusedException refused && refused.verdict() == Verdict.STORAGE_FULL) {
             refusedAsFull.incrementAndGet();
