@@ -184,7 +184,7 @@ final class PartitionRun implements AutoCloseable {
     void check() {
         pauseLoad();
         contents.checkGateway(gateway, model, LogModel.LIVE);
-        product.await("the readers of the kept resources to catch up", load.logs()::areReadersCaughtUp);
+        product.await("the standbys, followers and views to catch up", load.logs()::areReadersCaughtUp);
         followers.check(() -> ContentCheck.positionFirst(gateway));
         checkRetained(ContentCheck.positionFirst(gateway));
     }

@@ -18,6 +18,8 @@ final class Totals {
     private long snapshots;
     private long largeBatches;
     private long followedByOffset;
+    private long viewed;
+    private long historyChanges;
     private long keptRead;
     private long proxied;
     private long ticks;
@@ -50,6 +52,8 @@ final class Totals {
         snapshots += logs.snapshots();
         largeBatches += logs.largeBatches();
         followedByOffset += logs.followed();
+        viewed += logs.viewed();
+        historyChanges += logs.historyChanges();
         proxied += logs.proxied();
         ticks += partition.load().ticks();
         keptRead += partition.contents().keptRead();
@@ -68,6 +72,8 @@ final class Totals {
                 .with("snapshots", snapshots)
                 .with("largeBatches", largeBatches)
                 .with("followedByOffset", followedByOffset)
+                .with("viewed", viewed)
+                .with("historyChanges", historyChanges)
                 .with("keptRead", keptRead)
                 .with("proxied", proxied)
                 .with("ticks", ticks)

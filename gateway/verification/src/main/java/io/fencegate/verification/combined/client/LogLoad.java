@@ -4,19 +4,24 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.combined.system.ProxyProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Writes and follows a partition's kept resources, and records that in the model. Two standbys take the ledger over,
  * append batches and take snapshots. The archive gets conditional appends and short trims, so that most of its records
  * have to outlive their segments. A {@link ProxyLoad} holds it in turns with the Java client. The quiet ledger and the
- * queue are written only on request. The counters and requests are thread-safe; otherwise one thread at a time may call it.
+ * queue are written only on request. Busy and quiet resources have {@link View}s.
+ *
+ * <p>The counters and requests are thread-safe; otherwise one thread at a time may call it.
  */
 public final class LogLoad {
     private final AtomicLong turns = new AtomicLong();
@@ -25,6 +30,8 @@ public final class LogLoad {
     private final AtomicLong largeBatches = new AtomicLong();
     private final AtomicLong followed = new AtomicLong();
     private final List<OffsetFollower> followers = new ArrayList<>();
+    private final List<View> views = new ArrayList<>();
+    private final View.Counts viewed = new View.Counts(new AtomicLong(), new AtomicLong());
     private final PartitionModel model;
     private final ProxyLoad remote;
     private final Batches batches;
@@ -39,6 +46,11 @@ public final class LogLoad {
         this.random = random;
         remote = new ProxyLoad(model.archive(), ProxyProcess.portOf(model.index()), random);
         batches = new Batches(random);
+        final List<ResourceModel> resources = model.resources();
+        for (final History history : List.of(
+                resources.get(0), resources.get(resources.size() - 1), model.ledger(), model.queue())) {
+            Stream.of(View.Mode.values()).forEach(mode -> views.add(new View(history, mode, viewed)));
+        }
     }
 
     /** Returns the number of records that were acknowledged through the proxy. */
@@ -77,18 +89,29 @@ public final class LogLoad {
         return followed.get();
     }
 
+    /** Returns the number of records that the views have got. */
+    public long viewed() {
+        return viewed.records().get();
+    }
+
+    /** Returns how often a view has been refused because its history had changed. */
+    public long historyChanges() {
+        return viewed.historyChanges().get();
+    }
+
     void onRestored() {
         remote.onRestored();
         open(connection);
     }
 
-    /** Replaces the standbys and the followers by new ones. */
+    /** Replaces the standbys and the followers by new ones. The views go on. */
     void open(final FencegateConnection next) {
         close();
         connection = next;
         ledger = new Standbys(connection, model.ledger(), random);
         quietLedger = new Standbys(connection, model.quietLedger(), random);
         model.logs().forEach(log -> followers.add(new OffsetFollower(connection, log, followed)));
+        views.forEach(view -> view.open(connection));
     }
 
     void close() {
@@ -103,6 +126,8 @@ public final class LogLoad {
     /** Holds the ledger, and then the archive through the proxy and directly. It throws what the library throws. */
     void takeTurn() throws InterruptedException {
         followers.forEach(OffsetFollower::poll);
+        // Each view rests for some turns, so that others can take the offsets that it has read.
+        views.stream().filter(view -> random.nextInt(4) == 0).forEach(View::poll);
         if (quietTurns() < quietTurnsDue) {
             holdQueue();
             quietLedger.lead(this::leadQuietLedger);
@@ -161,10 +186,11 @@ public final class LogLoad {
         }
     }
 
-    /** Checks the standbys and the followers, and returns whether all have caught up. The load must be paused. */
+    /** Checks the standbys, followers and views, and returns whether all have caught up. The load must be paused. */
     public boolean areReadersCaughtUp() {
         try {
             return followers.stream().allMatch(OffsetFollower::poll)
+                    && views.stream().allMatch(View::poll)
                     && ledger.areCaughtUp()
                     && quietLedger.areCaughtUp();
         } catch (final NotReachableException electing) {

@@ -9,7 +9,7 @@ import java.util.List;
  * What a kept resource must contain: its records by offset, and its trims. The last records can be in doubt, until the
  * next holder learns where the resource ends. The checks throw a {@link CommandException} with VIOLATION. Thread-safe.
  */
-public final class LogModel {
+public final class LogModel implements History {
     /** In place of a journal's last position: the gateway has everything that was acknowledged. */
     public static final long LIVE = Long.MAX_VALUE;
 
@@ -43,7 +43,7 @@ public final class LogModel {
         return ((previous * multiplier + offset) * multiplier + token) * multiplier + content;
     }
 
-    /** Returns the resource's name. */
+    @Override
     public String name() {
         return name;
     }
@@ -140,7 +140,7 @@ public final class LogModel {
     /** Goes back to a journal that ends at a position, as a restore does. */
     public synchronized void truncate(final long positionLast) {
         offsetCertain = endAt(positionLast);
-        dropFrom(offsetAfter(positionLast));
+        dropFrom(batchAfter(positionLast));
         trims.replaceAll(
                 trim -> trim.offsetNext < offsetCertain ? trim : new Trim(trim.before, trim.offsetNext, false));
     }
@@ -172,16 +172,49 @@ public final class LogModel {
 
     /** Checks that a record was written with its offset. */
     public synchronized void checkRecord(final String source, final OffsetRecord record) {
-        final boolean isSent = record.offset() >= 0 && record.offset() < entries.size();
-        final Entry entry = isSent ? entries.get((int) record.offset()) : null;
-        final StoredRecord stored = record.stored();
-        if (entry == null
-                || entry.token != stored.token()
-                || entry.content != (record.isChunk() ? CHUNK : stored.content())
-                || entry.isLastOfBatch != record.isLastOfBatch()
-                || entry.position != 0 && stored.position() != 0 && entry.position != stored.position()) {
-            throw violation(source, "has a record that was not written: " + record + " instead of " + entry);
+        if (!isWritten(record)) {
+            throw violation(
+                    source, "has a record that was not written: " + record + " instead of " + entryAt(record.offset()));
         }
+    }
+
+    private boolean isWritten(final OffsetRecord record) {
+        final Entry entry = entryAt(record.offset());
+        final StoredRecord stored = record.stored();
+        return entry != null
+                && entry.token == stored.token()
+                && entry.content == (record.isChunk() ? CHUNK : stored.content())
+                && entry.isLastOfBatch == record.isLastOfBatch()
+                && (entry.position == 0 || stored.position() == 0 || entry.position == stored.position());
+    }
+
+    private Entry entryAt(final long offset) {
+        return offset >= 0 && offset < entries.size() ? entries.get((int) offset) : null;
+    }
+
+    @Override
+    public synchronized boolean mayStartWith(final OffsetRecord first) {
+        return isWritten(first);
+    }
+
+    @Override
+    public synchronized boolean mayContinueWith(final OffsetRecord last, final OffsetRecord next) {
+        return isWritten(last) && isWritten(next) && next.offset() == offsetAfter(last);
+    }
+
+    @Override
+    public synchronized boolean mayEndWith(final OffsetRecord last) {
+        return isWritten(last) && offsetAfter(last) >= offsetCertain;
+    }
+
+    @Override
+    public synchronized boolean mayHaveEnded(final OffsetRecord last) {
+        return !isWritten(last) || last.offset() >= offsetCertain;
+    }
+
+    @Override
+    public long offsetAfter(final OffsetRecord last) {
+        return skipChunks(last.offset() + 1);
     }
 
     /** Checks a record of a reader that does not learn where batches end. */
@@ -213,7 +246,7 @@ public final class LogModel {
         if (offsetNext < required) {
             throw violation(source, "lacks the acknowledged offsets " + offsetNext + " to " + (required - 1));
         }
-        if (offsetNext > offsetAfter(to)) {
+        if (offsetNext > batchAfter(to)) {
             throw violation(source, "ends at offset " + offsetNext + ", after the records that were written");
         }
         checkBatchEnd(source, offsetNext);
@@ -235,7 +268,7 @@ public final class LogModel {
     }
 
     /** Returns the offset of the first batch that is known to end after a position, or the next offset. */
-    private int offsetAfter(final long position) {
+    private int batchAfter(final long position) {
         int batch = endAt(position);
         for (int offset = batch; offset < entries.size() && entries.get(offset).position <= position; offset++) {
             batch = entries.get(offset).isLastOfBatch ? offset + 1 : batch;

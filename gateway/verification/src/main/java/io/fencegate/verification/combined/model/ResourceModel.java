@@ -10,7 +10,7 @@ import java.util.Optional;
  * What one resource must contain: its writes in the order in which they were sent. The checks throw a {@link
  * CommandException} with VIOLATION. Thread-safe.
  */
-public final class ResourceModel {
+public final class ResourceModel implements History {
     private final String name;
     private final List<Write> writes = new ArrayList<>();
 
@@ -19,7 +19,7 @@ public final class ResourceModel {
         this.name = name;
     }
 
-    /** Returns the resource's name. */
+    @Override
     public String name() {
         return name;
     }
@@ -44,6 +44,7 @@ public final class ResourceModel {
     /** Drops the writes after a position, as a restore does. */
     public synchronized void truncate(final long positionLast) {
         writes.stream().filter(write -> write.position() > positionLast).forEach(Write::onAbsent);
+        writes.stream().filter(Write::isInDoubt).forEach(Write::onRestoreInDoubt);
     }
 
     /**
@@ -111,6 +112,51 @@ public final class ResourceModel {
                 highest++;
             }
         }
+    }
+
+    @Override
+    public synchronized boolean mayStartWith(final OffsetRecord first) {
+        return indexOf(first) >= 0;
+    }
+
+    @Override
+    public synchronized boolean mayContinueWith(final OffsetRecord last, final OffsetRecord next) {
+        final int from = indexOf(last);
+        final int to = indexOf(next);
+        return from >= 0 && to > from && next.offset() == offsetAfter(last) && hasNoneAcknowledged(from + 1, to);
+    }
+
+    @Override
+    public synchronized boolean mayEndWith(final OffsetRecord last) {
+        final int index = indexOf(last);
+        return index >= 0 && hasNoneAcknowledged(index + 1, writes.size());
+    }
+
+    /** A deletion counts even if a restore has dropped it, because a reader may have met it before that. */
+    @Override
+    public synchronized boolean mayHaveEnded(final OffsetRecord last) {
+        final int index = indexOf(last);
+        return index < 0
+                || writes.get(index).mayBeDropped()
+                || writes.subList(index, writes.size()).stream().anyMatch(Write::isDeletion);
+    }
+
+    @Override
+    public long offsetAfter(final OffsetRecord last) {
+        return last.offset() + 1;
+    }
+
+    private boolean hasNoneAcknowledged(final int from, final int to) {
+        return writes.subList(from, to).stream().noneMatch(write -> write.position() > 0);
+    }
+
+    /** Finds a record whose position is unknown among the writes that may be stored. */
+    private int indexOf(final OffsetRecord record) {
+        int index = writes.size() - 1;
+        while (index >= 0 && !writes.get(index).mayBe(record.stored())) {
+            index--;
+        }
+        return index;
     }
 
     private int indexOf(final StoredRecord record, final int from) {

@@ -9,6 +9,7 @@ public final class Write {
     private final long content;
     private volatile long position = IN_DOUBT;
     private volatile long offset = -1;
+    private volatile boolean mayBeDropped;
 
     Write(final long token, final long content) {
         this.token = token;
@@ -28,6 +29,15 @@ public final class Write {
     /** From now on, it must not be stored: it was refused, or a restore has dropped it. */
     public void onAbsent() {
         position = ABSENT;
+    }
+
+    /** A restore may have dropped it, although a reader has got it. */
+    void onRestoreInDoubt() {
+        mayBeDropped = true;
+    }
+
+    boolean mayBeDropped() {
+        return mayBeDropped;
     }
 
     /** Returns the acknowledged position, or a value below 1. */
@@ -53,6 +63,11 @@ public final class Write {
 
     boolean matches(final StoredRecord record) {
         return token == record.token() && content == record.content() && (isInDoubt() || position == record.position());
+    }
+
+    /** Like {@link #matches}, for a record whose position is unknown. */
+    boolean mayBe(final StoredRecord record) {
+        return token == record.token() && content == record.content() && position != ABSENT;
     }
 
     @Override

@@ -1,0 +1,150 @@
+package io.fencegate.verification.combined.client;
+
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.Follower;
+import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.HistoryChangedException;
+import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.LogRecord;
+import io.fencegate.client.log.Offsets;
+import io.fencegate.verification.combined.model.History;
+import io.fencegate.verification.combined.model.OffsetRecord;
+import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.combined.system.Product;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.LangUtil;
+
+/**
+ * An application's view of one resource, which resumes where it has stopped. Each record must continue the history that it
+ * has seen, and each refusal must have a cause in the model. After a refusal it starts again from the first offset. One
+ * thread at a time may call it.
+ */
+final class View implements AutoCloseable {
+    private final History history;
+    private final Mode mode;
+    private final Counts counts;
+    private FencegateConnection connection;
+    private Follower follower;
+    private long offset = Offsets.FIRST;
+    private boolean isRestoreUnseen;
+    private volatile String bookmark;
+    private volatile OffsetRecord last;
+
+    /** How a view resumes. */
+    enum Mode {
+        /** Reads from a bookmark that it stores as text, also on a new connection. */
+        POLL_BOOKMARK,
+        /** Reads once, and then follows from the bookmark. */
+        FOLLOW_BOOKMARK,
+        /** Reads from the plain offset that its connection has returned. */
+        POLL_OFFSET
+    }
+
+    /** What all views of a partition have done. */
+    record Counts(AtomicLong records, AtomicLong historyChanges) {}
+
+    View(final History history, final Mode mode, final Counts counts) {
+        this.history = history;
+        this.mode = mode;
+        this.counts = counts;
+    }
+
+    /** Moves to a connection, which is the same one after a restore. Another cannot check a plain offset. */
+    void open(final FencegateConnection next) {
+        isRestoreUnseen |= next == connection;
+        if (next != connection) {
+            close();
+            last = mode == Mode.POLL_OFFSET ? null : last;
+        }
+        connection = next;
+    }
+
+    /** Reads on, and returns whether it has every acknowledged record. It throws the timeouts of the library. */
+    boolean poll() {
+        try {
+            if (follower == null) {
+                resume();
+                isRestoreUnseen = false;
+            } else if (follower.completion().isDone()) {
+                LangUtil.rethrowUnchecked(OffsetFollower.failureOf(follower.completion()));
+            }
+            return last == null || history.mayEndWith(last);
+        } catch (final HistoryChangedException changed) {
+            restart(last == null || history.mayHaveEnded(last) || isRestoreUnseen && isLastTrimmed(), changed);
+            counts.historyChanges.incrementAndGet();
+        } catch (final HistoryTrimmedException trimmed) {
+            restart(last == null || trimmed.firstOffset() > history.offsetAfter(last), trimmed);
+        } catch (final GatewayWentBackException restored) {
+            restart(mode == Mode.POLL_OFFSET && isRestoreUnseen, restored);
+        }
+        return false;
+    }
+
+    /** Without its last record, nothing can show that a restored journal has the view's history. */
+    private boolean isLastTrimmed() {
+        return connection.list(history.name()).stream()
+                .anyMatch(info -> info.name().equals(history.name()) && info.firstOffset() > last.offset());
+    }
+
+    private void resume() {
+        if (mode == Mode.POLL_OFFSET) {
+            readFromOffset();
+            return;
+        }
+        final Bookmark from = last == null ? Bookmark.at(Offsets.FIRST) : Bookmark.parse(bookmark);
+        final Bookmark end = connection.read(history.name(), from, this::onRecord);
+        bookmark = end.toString();
+        if (mode == Mode.FOLLOW_BOOKMARK && last != null) {
+            follower = connection.follow(history.name(), end, this::onRecord);
+        }
+    }
+
+    /** A read that fails returns no offset, so the view is discarded if that has delivered any record. */
+    private void readFromOffset() {
+        final OffsetRecord before = last;
+        try {
+            offset = connection.read(history.name(), before == null ? Offsets.FIRST : offset, this::onRecord);
+        } catch (final NotReachableException timeout) {
+            last = last == before ? before : null;
+            throw timeout;
+        }
+    }
+
+    private void onRecord(final LogRecord record, final Bookmark after) {
+        onRecord(record);
+        bookmark = after.toString();
+    }
+
+    private void onRecord(final LogRecord record) {
+        final StoredRecord stored = new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload()));
+        final OffsetRecord next = new OffsetRecord(record.offset(), stored, false, record.isLastOfBatch());
+        if (last == null ? !history.mayStartWith(next) : !history.mayContinueWith(last, next)) {
+            throw Product.violation(this + " has got a record of another history, or after a gap: " + next);
+        }
+        last = next;
+        counts.records.incrementAndGet();
+    }
+
+    private void restart(final boolean isExplained, final RuntimeException refusal) {
+        if (!isExplained) {
+            throw Product.violation(this + " has missed nothing, but was refused: " + refusal);
+        }
+        close();
+        last = null;
+    }
+
+    @Override
+    public String toString() {
+        return "the view of " + history.name() + " by " + mode + " after " + last;
+    }
+
+    @Override
+    public void close() {
+        if (follower != null) {
+            follower.close();
+            follower = null;
+        }
+    }
+}
