@@ -110,16 +110,13 @@
             </exclusions>
         </dependency>
         <dependency>
-            <!-- Only for the checks of imports, cycles and the released API. -->
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-shedlock</artifactId>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>net.javacrumbs.shedlock</groupId>
+            <artifactId>shedlock-core</artifactId>
+            <version>${shedlock.version}</version>
         </dependency>
         <dependency>
             <!-- Only for the checks of imports, cycles and the released API. -->
@@ -178,17 +175,11 @@
             <artifactId>japicmp</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- These three have the supertypes of the integrations, which japicmp loads. -->
+        <!-- These two have the supertypes of the integrations, which japicmp loads. -->
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
             <version>${micrometer.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>net.javacrumbs.shedlock</groupId>
-            <artifactId>shedlock-core</artifactId>
-            <version>${shedlock.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -14,6 +14,9 @@ import java.util.Random;
 final class ClientSteps {
     private static final Duration TIMEOUT_SHORT = Duration.ofSeconds(1);
 
+    /** About as long as a failover, and well below the timeout of the load. */
+    private static final long STALL_MS = 1_500;
+
     private final PartitionRun partition;
     private final Product product;
     private final ServerSteps servers;
@@ -51,7 +54,13 @@ final class ClientSteps {
     void awaitQuietTurn() {
         final long turns = partition.load().logs().requestQuietTurn();
         partition.load().resume();
-        product.await("the quiet resources to be held", () -> partition.load().logs().quietTurns() >= turns);
+        product.await(
+                "the quiet resources to be held", () -> partition.load().logs().quietTurns() >= turns);
+    }
+
+    /** The sequencer stalls while jobs are due. */
+    void stallSequencer() {
+        product.pauseSequencer(STALL_MS);
     }
 
     /** Writes time out at a paused gateway, which then accepts them, or refuses them because its disks are full. */
@@ -79,10 +88,11 @@ final class ClientSteps {
     private TimedOutWrites begin(final FencegateConnection connection, final boolean isDiskFull) {
         final ResourceModel resource = partition.model().resources().get(random.nextInt(PartitionModel.RESOURCES));
         final List<TimedOutWrites> begun = new ArrayList<>();
-        product.await("a holder with a short timeout to write", () -> TimedOutWrites.tryBegin(
-                        connection, resource, isDiskFull, random)
-                .map(begun::add)
-                .isPresent());
+        product.await(
+                "a holder with a short timeout to write",
+                () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random)
+                        .map(begun::add)
+                        .isPresent());
         return begun.get(0);
     }
 

@@ -38,6 +38,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             Step.BACKUP_ACROSS_RETENTION,
             Step.RESTORE,
             Step.SPLIT,
+            Step.STALL_SEQUENCER,
             Step.RESTART_PROXY);
 
     /** A step, and the partition that it happens to. */

@@ -22,6 +22,7 @@ enum Step {
     SPLIT(1, steps -> steps.backups.split()),
     IMPORT(1, steps -> steps.servers.importJournal()),
     QUIET_SPELL(3, steps -> steps.clients.quietSpell()),
+    STALL_SEQUENCER(1, steps -> steps.clients.stallSequencer()),
     TIME_OUT(1, steps -> steps.clients.timeOutWrites(false)),
     TIME_OUT_ON_FULL_DISK(2, steps -> steps.clients.timeOutWrites(true));
 

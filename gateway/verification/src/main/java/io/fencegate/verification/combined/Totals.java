@@ -23,6 +23,7 @@ final class Totals {
     private long keptRead;
     private long proxied;
     private long ticks;
+    private long jobShutdowns;
     private long ceilingsApplied;
     private long timeoutsSettled;
 
@@ -56,6 +57,7 @@ final class Totals {
         historyChanges += logs.historyChanges();
         proxied += logs.proxied();
         ticks += partition.load().ticks();
+        jobShutdowns += partition.load().jobShutdowns();
         keptRead += partition.contents().keptRead();
     }
 
@@ -77,6 +79,7 @@ final class Totals {
                 .with("keptRead", keptRead)
                 .with("proxied", proxied)
                 .with("ticks", ticks)
+                .with("jobShutdowns", jobShutdowns)
                 .with("ceilingsApplied", ceilingsApplied)
                 .with("timeoutsSettled", timeoutsSettled);
     }

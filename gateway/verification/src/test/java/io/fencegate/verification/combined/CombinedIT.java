@@ -43,6 +43,12 @@ class CombinedIT {
         assertTrue(summary.get("keptRead") > 0, run::toString);
         assertTrue(summary.get("proxied") >= 48, run::toString);
         assertTrue(summary.get("ticks") >= 24, run::toString);
+        assertTrue(summary.get("jobShutdowns") > 0, run::toString);
+        assertTrue(summary.get("quietTurns") >= 4, run::toString);
+        assertTrue(summary.get("viewed") > 1_000, run::toString);
+        assertTrue(summary.get("historyChanges") > 0, run::toString);
+        // A random round may have no step for it.
+        assertTrue(TestForm.IS_FULL || summary.get("timeoutsSettled") > 0, run::toString);
         // A random round may have durability disk, and so no ceiling.
         assertTrue(TestForm.IS_FULL || summary.get("ceilingsApplied") > 0, run::toString);
     }

@@ -84,6 +84,7 @@ final class HouseRules {
                             "client",
                             "tuning",
                             "app",
+                            "shedlock",
                             "benchmarks"))));
 
     /** Packages that hold law: what is decided there depends on arguments alone. */

@@ -47,8 +47,8 @@ public final class LogLoad {
         remote = new ProxyLoad(model.archive(), ProxyProcess.portOf(model.index()), random);
         batches = new Batches(random);
         final List<ResourceModel> resources = model.resources();
-        for (final History history : List.of(
-                resources.get(0), resources.get(resources.size() - 1), model.ledger(), model.queue())) {
+        for (final History history :
+                List.of(resources.get(0), resources.get(resources.size() - 1), model.ledger(), model.queue())) {
             Stream.of(View.Mode.values()).forEach(mode -> views.add(new View(history, mode, viewed)));
         }
     }

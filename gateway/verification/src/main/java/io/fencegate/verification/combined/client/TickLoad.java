@@ -1,28 +1,37 @@
 package io.fencegate.verification.combined.client;
 
 import io.fencegate.client.connection.FencegateConnection;
-import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.shedlock.FencegateLockProvider;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Several connections compete for an empty job whose lock has a minimum hold time. No two grants may be closer than that
- * minimum. The counter is thread-safe; otherwise one thread at a time may call it.
+ * Several instances of an application compete for an empty ShedLock job, and now and then one shuts down during or after
+ * its run. Runs must not overlap or be closer than the minimum hold time, and no attempt may give up before its timeout.
+ * The counters are thread-safe; otherwise one thread at a time may call it.
  */
 final class TickLoad {
-    private static final int CONTENDERS = 3;
-    private static final Duration MINIMUM = Duration.ofMillis(200);
-    private static final Duration TTL = Duration.ofSeconds(5);
+    private static final int INSTANCES = 3;
+    private static final int RUNS_PER_SHUTDOWN = 10;
+    private static final Duration AT_LEAST = Duration.ofMillis(200);
+
+    /** Longer than any wait of the test, which therefore fails if a finished run stays locked. */
+    private static final Duration AT_MOST = Duration.ofHours(1);
 
     private final AtomicLong ticks = new AtomicLong();
-    private final List<FencegateConnection> contenders = new ArrayList<>();
+    private final AtomicLong shutdowns = new AtomicLong();
+    private final List<FencegateConnection> instances = new ArrayList<>();
     private final String name;
     private final Random random;
     private String url;
@@ -39,12 +48,17 @@ final class TickLoad {
         return ticks.get();
     }
 
-    /** Replaces the contenders by new ones. The minimum of the last grant must outlast that. */
+    /** Returns how often an instance has shut down during or right after its run. */
+    long shutdowns() {
+        return shutdowns.get();
+    }
+
+    /** Replaces the instances by new ones. The minimum of the last run must outlast that. */
     void open(final String next) {
         close();
         url = next;
-        while (contenders.size() < CONTENDERS) {
-            contenders.add(FencegateConnection.connect(url));
+        while (instances.size() < INSTANCES) {
+            instances.add(FencegateConnection.connectInBackground(url));
         }
     }
 
@@ -53,33 +67,73 @@ final class TickLoad {
     }
 
     void close() {
-        contenders.forEach(FencegateConnection::close);
-        contenders.clear();
+        instances.forEach(FencegateConnection::close);
+        instances.clear();
     }
 
-    /** Lets any contender try to run the job. It throws what the library throws. */
+    /** Lets any instance try to run the job. It throws what the library throws. */
     void tryTick() throws InterruptedException {
-        final FencegateConnection contender = contenders.get(random.nextInt(CONTENDERS));
+        final int instance = random.nextInt(INSTANCES);
         final long requestedNs = System.nanoTime();
-        final Optional<HeldLock> granted =
-                contender.mutex(name, TTL).withMinimumHold(MINIMUM).tryAcquire(Duration.ZERO);
-        if (granted.isPresent()) {
-            try (HeldLock held = granted.get()) {
-                checkDistance(held.token());
-                lastToken = held.token();
-                lastRequestedNs = requestedNs;
-                ticks.incrementAndGet();
+        final Optional<SimpleLock> lock = tryLock(instance);
+        if (lock.isEmpty()) {
+            return;
+        }
+        final boolean shutsDown = ticks() % RUNS_PER_SHUTDOWN == RUNS_PER_SHUTDOWN - 1;
+        final boolean shutsDownFirst = shutsDown && random.nextBoolean();
+        try {
+            onRun(requestedNs);
+            if (shutsDownFirst) {
+                replace(instance);
+                checkExcluded(random.nextInt(INSTANCES));
             }
+        } finally {
+            lock.get().unlock();
+        }
+        if (shutsDown && !shutsDownFirst) {
+            replace(instance);
+        }
+    }
+
+    private Optional<SimpleLock> tryLock(final int instance) {
+        final long fromNs = System.nanoTime();
+        try {
+            return new FencegateLockProvider(instances.get(instance))
+                    .lock(new LockConfiguration(Instant.now(), name, AT_MOST, AT_LEAST));
+        } catch (final NotReachableException gaveUp) {
+            final Duration waited = Duration.ofNanos(System.nanoTime() - fromNs);
+            // With so short a minimum, the sequencer cannot always rule out that a late grant repeats the tick.
+            if (waited.compareTo(WriteLoad.TIMEOUT) < 0 && !gaveUp.getMessage().contains("delayMs=")) {
+                throw Product.violation("a tick was dropped after " + waited.toMillis() + " ms: " + gaveUp);
+            }
+            throw gaveUp;
         }
     }
 
     /** Both grants lie between the earlier request and now, so no delay can cause a false alarm. */
-    private void checkDistance(final long token) {
+    private void onRun(final long requestedNs) {
+        final long token = FencegateLockProvider.token();
         final long distanceMaxNs = System.nanoTime() - lastRequestedNs;
-        if (ticks() > 0 && distanceMaxNs < MINIMUM.toNanos()) {
+        if (ticks() > 0 && distanceMaxNs < AT_LEAST.toNanos()) {
             throw Product.violation("two grants were closer than the minimum hold time: resource=" + name + " tokens="
                     + lastToken + "," + token + " distanceMaxMs=" + TimeUnit.NANOSECONDS.toMillis(distanceMaxNs)
-                    + " minimumMs=" + MINIMUM.toMillis());
+                    + " minimumMs=" + AT_LEAST.toMillis());
+        }
+        lastToken = token;
+        lastRequestedNs = requestedNs;
+        ticks.incrementAndGet();
+    }
+
+    private void replace(final int instance) {
+        instances.set(instance, FencegateConnection.connectInBackground(url)).close();
+        shutdowns.incrementAndGet();
+    }
+
+    /** The job runs beyond its minimum, so that nothing but the run itself keeps the lock taken. */
+    private void checkExcluded(final int instance) throws InterruptedException {
+        Thread.sleep(2 * AT_LEAST.toMillis());
+        if (tryLock(instance).isPresent()) {
+            throw Product.violation("a job has started during a run whose connection was closed: resource=" + name);
         }
     }
 }

@@ -100,8 +100,9 @@ public final class TimedOutWrites implements AutoCloseable {
             final byte[] payload = nextPayload();
             lastTimedOut = resource.add(held.token(), StoredRecord.contentOf(payload));
             try {
-                final Receipt receipt =
-                        random.nextBoolean() ? held.write(payload) : held.writeAsync(payload).join();
+                final Receipt receipt = random.nextBoolean()
+                        ? held.write(payload)
+                        : held.writeAsync(payload).join();
                 throw Product.violation("a paused gateway has acknowledged " + receipt);
             } catch (final WriteUnansweredException expected) {
                 offsetNext++;

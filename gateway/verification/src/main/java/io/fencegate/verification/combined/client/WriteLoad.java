@@ -80,6 +80,11 @@ public final class WriteLoad implements AutoCloseable {
         return job.ticks();
     }
 
+    /** Returns how often the job's application has shut down during or right after a run. */
+    public long jobShutdowns() {
+        return job.shutdowns();
+    }
+
     /** Returns the load on the kept resources. */
     public LogLoad logs() {
         return logs;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -40,6 +41,7 @@ public final class Product {
     private final Path root;
     private final AtomicInteger commands;
     private final boolean runsInProcess;
+    private final AtomicReference<ChildProcess> sequencerProcess;
 
     /**
      * Creates a seal key in the existing directory that holds all files of a round.
@@ -48,7 +50,7 @@ public final class Product {
      *     the installation is this JVM's own build
      */
     public Product(final Installation installation, final Path root, final boolean runsInProcess) {
-        this(installation, root, runsInProcess, new AtomicInteger());
+        this(installation, root, runsInProcess, new AtomicInteger(), new AtomicReference<>());
         SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
@@ -56,7 +58,9 @@ public final class Product {
             final Installation installation,
             final Path root,
             final boolean runsInProcess,
-            final AtomicInteger commands) {
+            final AtomicInteger commands,
+            final AtomicReference<ChildProcess> sequencerProcess) {
+        this.sequencerProcess = sequencerProcess;
         this.runsInProcess = runsInProcess;
         this.installation = installation;
         this.root = root;
@@ -65,7 +69,7 @@ public final class Product {
 
     /** Returns a product with the same files and a supervisor of its own. */
     public Product forOtherThread() {
-        return new Product(installation, root, runsInProcess, commands);
+        return new Product(installation, root, runsInProcess, commands, sequencerProcess);
     }
 
     /** Returns the directory that holds all files. */
@@ -81,7 +85,20 @@ public final class Product {
                 List.of(Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER),
                 List.of());
         sequencer.server().start();
+        sequencerProcess.set(sequencer.server().process());
         return sequencer;
+    }
+
+    /** Sends the sequencer SIGSTOP, and SIGCONT after a time. The threads of a round do so one at a time. */
+    public void pauseSequencer(final long durationMs) {
+        synchronized (sequencerProcess) {
+            sequencerProcess.get().suspend();
+            try {
+                supervisor.sleep(durationMs);
+            } finally {
+                sequencerProcess.get().resume();
+            }
+        }
     }
 
     /** Returns a stopped server, which is supervised from now on. */
