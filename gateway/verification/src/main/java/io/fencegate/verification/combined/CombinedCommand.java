@@ -29,9 +29,10 @@ import picocli.CommandLine.Option;
         name = "combined",
         description = {
             "Test the packaged product's features together.",
-            "Clients write, delete and follow on a single and a replicated partition, also through proxies, while"
-                    + " checkpoints, retention, backups, restores, imports, full disks, stops and kills happen in"
-                    + " random order. The gateways, the followers and every backup are compared with a model."
+            "Clients write, delete, follow, take over and run jobs on a single and a replicated partition, also"
+                    + " through proxies, while checkpoints, retention, backups, restores, imports, full disks, pauses,"
+                    + " stops and kills happen in random order. The gateways, the readers and every backup are"
+                    + " compared with a model."
                     + " Needs root, nftables and iproute2."
         },
         footer = {
