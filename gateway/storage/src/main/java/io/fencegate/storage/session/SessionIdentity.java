@@ -3,7 +3,6 @@ package io.fencegate.storage.session;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.ResourceName;
-import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,7 +45,7 @@ public final class SessionIdentity {
         if (key == null) {
             key = principal.getStringWithoutLengthAscii(0, principal.capacity())
                     + '\n'
-                    + new String(labelBytes, 0, label.capacity(), StandardCharsets.ISO_8859_1);
+                    + label.getStringWithoutLengthUtf8(0, label.capacity());
         }
         return key;
     }
