@@ -69,10 +69,13 @@ FirstOffset ==
        ELSE IF stored < Len(log) /\ At(stored).kind = "batch end" /\ ~(Broken = "a batch's remnant is hidden")
             THEN stored + 1 ELSE stored
 
+\* The offsets of the complete snapshots that can be read. A holder may trim at any of them, at any time: at the previous
+\* one by default, and at the newest on request or on a full disk.
+Snapshots ==
+    {offset \in FirstOffset..(NextOffset - 2) : At(offset).kind = "first chunk" /\ At(offset + 1).kind = "last chunk"}
+
 \* Whether a reader without a state can build one.
-IsRecoverable ==
-    LET first == FirstOffset
-    IN first = 0 \/ (first + 1 < NextOffset /\ At(first).kind = "first chunk" /\ At(first + 1).kind = "last chunk")
+IsRecoverable == FirstOffset = 0 \/ FirstOffset \in Snapshots
 
 NoCursor == [next |-> 0, incarnation |-> 0, last |-> None, state |-> <<>>, buffer |-> <<>>, isLoading |-> FALSE]
 
@@ -95,7 +98,7 @@ PredecessorAppends ==
        \/ ~IsKept(journal) /\ journal' = Add(journal, "trim", 0, <<>>)
        \/ ~EndsWith("first chunk") /\ journal' = Add(journal, "first chunk", 0, <<>>)
        \/ EndsWith("first chunk") /\ journal' = Add(journal, "last chunk", 0, State(journal))
-       \/ EndsWith("last chunk") /\ journal' = Add(journal, "trim", NextOffset - 2, <<>>)
+       \/ \E offset \in Snapshots : offset > Trimmed(journal) /\ journal' = Add(journal, "trim", offset, <<>>)
     /\ UNCHANGED <<synced, generation, fence, retention, removed, cursor, holder, violation>>
 
 (* The standby as a reader. *)
@@ -149,6 +152,13 @@ Fetch ==
                                        \/ Broken = "offset 0 is never loaded" /\ cursor.next = 0 /\ isSnapshot)
        /\ UNCHANGED <<journal, synced, generation, fence, retention, removed, holder>>
 
+\* A standby without the records before a snapshot may load it: the newest one, or an older one if that is faulty.
+Load ==
+    /\ holder.step \in {"following", "opened", "catching up", "ended"}
+    /\ ~HistoryChanged /\ ~cursor.isLoading /\ (cursor = NoCursor \/ cursor.next < FirstOffset)
+    /\ \E offset \in Snapshots \ {0} : Receive(offset, TRUE)
+    /\ UNCHANGED <<journal, synced, generation, fence, retention, removed, holder>>
+
 (* The standby as a writer. *)
 
 IsConnected == holder.generation = generation
@@ -189,7 +199,9 @@ HolderAppends(kind, before, step) ==
 Lead ==
     \/ holder.step = "leading" /\ HolderAppends("write", 0, "leading")
     \/ holder.step \in {"leading", "must save"} /\ HolderAppends("first chunk", 0, "saving")
-    \/ holder.step = "saving" /\ HolderAppends("last chunk", 0, "saved")
+    \/ holder.step = "saving" /\ HolderAppends("last chunk", 0, IF IsRecoverable THEN "leading" ELSE "saved")
+    \/ /\ holder.step = "leading"
+       /\ \E offset \in Snapshots : offset > Trimmed(journal) /\ HolderAppends("trim", offset, "leading")
     \/ holder.step = "saved" /\ HolderAppends("trim", NextOffset - 2, "leading")
     \/ /\ holder.step = "saving" /\ Broken = "the trim follows the last chunk"
        /\ HolderAppends("trim", NextOffset - 1, "leading")
@@ -270,7 +282,7 @@ Readable ==
     LET log == Log(journal) IN IF retention.isProtected THEN {log[i] : i \in (FirstOffset + 1)..Len(log)} ELSE {}
 
 Next ==
-    /\ PredecessorAppends \/ Fetch \/ Hold \/ Retain \/ PowerLoss
+    /\ PredecessorAppends \/ Fetch \/ Load \/ Hold \/ Retain \/ PowerLoss
     /\ promised' = IF IsKept(journal') THEN (promised \cap DOMAIN journal') \cup Readable' ELSE {}
 
 Spec == Init /\ [][Next]_vars

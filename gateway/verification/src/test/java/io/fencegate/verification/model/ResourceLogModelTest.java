@@ -66,8 +66,8 @@ class ResourceLogModelTest {
     static List<Space> spaces() {
         final List<Space> spaces = List.of(
                 new Space(new Size(2, 1, 1), 2021),
-                new Space(new Size(3, 1, 1), 49_406),
-                new Space(new Size(4, 0, 1), 20_401));
+                new Space(new Size(3, 1, 1), 50_676),
+                new Space(new Size(4, 0, 1), 20_585));
         return TestForm.sample(spaces, 0, spaces.size());
     }
 
