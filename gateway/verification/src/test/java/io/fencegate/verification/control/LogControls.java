@@ -49,7 +49,8 @@ final class LogControls {
                     300,
                     Patch.body("io.fencegate.client.session.writer.Offsets", "nextAtOpen", "{ return 0L; }"),
                     // A catch-up that read on would not end where the open says.
-                    Patch.before(CURSOR, "onFound", "{ if (!isFollowing) { offsetEnd = 0L; return; } }")),
+                    Patch.before(
+                            CURSOR, "onFound", "{ if (!isFollowing) { offsetEnd = 0L; isAccepted = true; return; } }")),
             Control.of(
                     "a catch-up starts at the first offset without a snapshot",
                     "S8",
