@@ -27,6 +27,7 @@ import java.util.function.BiConsumer;
  *
  * <p>A healer of an earlier release acquires under its ticket's ID, any time after it has released that ticket. So an
  * ID counts as holding a name until its lease is known to have expired, been revoked, or been released by a proxy.
+ * Otherwise it is barred from that name for good, but still serves other names.
  */
 final class ClientIds {
     /** From this many IDs on, one that holds other names is preferred to a new one. */
@@ -37,6 +38,9 @@ final class ClientIds {
 
     /** The sequencer keeps a route for each ID until the session ends, so it is ended after this many are retired. */
     static final int RETIRED_MAX = 4096;
+
+    /** An ID that is barred from this many names is retired. */
+    static final int BARRED_MAX = 32;
 
     private final SecureRandom random = new SecureRandom();
     private final Deque<Id> free = new ArrayDeque<>();
@@ -55,6 +59,7 @@ final class ClientIds {
         private final Set<String> names = new HashSet<>(2);
         private long returnOrder;
         private long tokenLast;
+        private int barredCount;
         private boolean isRetired;
 
         private Id(final long value) {
@@ -85,6 +90,10 @@ final class ClientIds {
                     return id;
                 }
             }
+        }
+        if (holding.size() >= UNSHARED_MAX && holding.first().barredCount > 0) {
+            outsideReleases.add(name);
+            retire(holding.first());
         }
         count++;
         return new Id(random.nextLong() | 1);
@@ -160,12 +169,12 @@ final class ClientIds {
     void onEndKnown(final Id id, final String name, final LeaseVerdict verdict, final LeaseEnd end) {
         if (verdict == LeaseVerdict.RELEASED || end == LeaseEnd.EXPIRED || end == LeaseEnd.REVOKED) {
             forget(id, name);
-            return;
+        } else if (!id.isRetired && ++id.barredCount == BARRED_MAX) {
+            if (end == LeaseEnd.RELEASED) {
+                outsideReleases.add(name);
+            }
+            retire(id);
         }
-        if (end == LeaseEnd.RELEASED && !id.isRetired) {
-            outsideReleases.add(name);
-        }
-        retire(id);
     }
 
     private void forget(final Id id, final String name) {

@@ -5,7 +5,9 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.client.session.lease.SequencerLimits;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.proxy.backend.Renewed;
@@ -54,6 +56,23 @@ final class LeaseCommands {
             return response.state().isHeld() ? response.state() : null;
         };
         return new CommandCall<>(scope, CommandKind.DESCRIBE, name, command, decoder, result).start();
+    }
+
+    /** Reports the sequencer's limits to the session's {@link OutsideReleases}, which asks again after a failure. */
+    static void askLimits(final Session session) {
+        final long clientId = session.client.clientId();
+        final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLimits(clientId, id);
+        final Result<SequencerLimits> result = new Callbacks<>(
+                limits -> {
+                    if (limits != null) {
+                        session.outsideReleases.onLimits(
+                                limits.values().get(LeaseLimit.CLIENTS),
+                                limits.values().get(LeaseLimit.ANSWERS_KEPT_MS));
+                    }
+                },
+                failure -> {});
+        new CommandCall<>(session.background, CommandKind.DESCRIBE_LIMITS, "", command, LeaseAnswer::limits, result)
+                .start();
     }
 
     private static void check(

@@ -43,7 +43,7 @@ final class Session {
         sequencer = client.leaseCalls().link();
         sequencer.engine().window(ACQUIRES_IN_FLIGHT_MAX);
         thread = client.gatewayLinks().get(0).thread();
-        outsideReleases = new OutsideReleases(context::nowNs);
+        outsideReleases = new OutsideReleases(context::nowNs, () -> LeaseCommands.askLimits(this));
         ids = new ClientIds(
                 outsideReleases, this::endSequencerSession, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
         commands = new SequencerCommands(sequencer.engine());

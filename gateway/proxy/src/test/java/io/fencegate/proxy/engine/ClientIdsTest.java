@@ -15,15 +15,19 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The rules by which acquires get client IDs. */
 class ClientIdsTest {
+    private static final long ANSWERS_KEPT_MS = 60_000;
+
+    private long clients = 20_000;
     private int sessionsEnded;
     private long nowNs;
     private LeaseEnd end = LeaseEnd.EXPIRED;
     private final Queue<Runnable> responses = new ArrayDeque<>();
-    private final OutsideReleases outsideReleases = new OutsideReleases(() -> nowNs);
+    private final OutsideReleases outsideReleases = new OutsideReleases(() -> nowNs, this::askLimits);
     private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
     private long token;
 
@@ -35,6 +39,10 @@ class ClientIdsTest {
             responses.remove().run();
         }
         return grant;
+    }
+
+    private void askLimits() {
+        outsideReleases.onLimits(clients, ANSWERS_KEPT_MS);
     }
 
     private void askHowEnded(final ClientIds.Id id, final Grant ended) {
@@ -59,16 +67,45 @@ class ClientIdsTest {
     }
 
     @Test
-    void refusesForAWhileANameThatUsesUpTooManyIds() {
+    void refusesForAWhileANameThatUsesUpAQuarterOfTheSequencersClients() {
         end = LeaseEnd.RELEASED;
-        for (int i = 0; i <= OutsideReleases.COUNT_MAX; i++) {
-            assertNull(outsideReleases.refusalOf("a"));
+        final Set<Long> used = new HashSet<>();
+        while (outsideReleases.refusalOf("a") == null && used.size() < clients) {
+            assertTrue(used.add(grant("a").clientId()));
+        }
+        assertEquals(ClientIds.UNSHARED_MAX + clients / 4, used.size());
+        assertEquals("OVERLOADED", outsideReleases.refusalOf("a").verdict());
+        assertNull(outsideReleases.refusalOf("b"));
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ANSWERS_KEPT_MS);
+        assertNull(outsideReleases.refusalOf("a"));
+    }
+
+    @Test
+    void liftsARefusalWhenTheSequencersLimitIsRaised() {
+        end = LeaseEnd.RELEASED;
+        clients = 40;
+        for (int i = 0; i < ClientIds.UNSHARED_MAX + clients / 4; i++) {
             grant("a");
         }
         assertEquals("OVERLOADED", outsideReleases.refusalOf("a").verdict());
-        assertNull(outsideReleases.refusalOf("b"));
-        nowNs += OutsideReleases.WINDOW_NS;
+        clients = 80;
+        nowNs += TimeUnit.SECONDS.toNanos(5);
         assertNull(outsideReleases.refusalOf("a"));
+    }
+
+    @Test
+    void lendsAnIdThatIsBarredFromOneNameForOthers() {
+        end = LeaseEnd.RELEASED;
+        final Set<String> pairs = new HashSet<>();
+        final Set<Long> used = new HashSet<>();
+        for (int i = 0; i < 50_000; i++) {
+            final String name = "name-" + i % 50;
+            assertNull(outsideReleases.refusalOf(name));
+            final long id = grant(name).clientId();
+            assertTrue(pairs.add(name + " " + id));
+            used.add(id);
+        }
+        assertTrue(used.size() < 3000, "ids=" + used.size());
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.fencegate.proxy.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.client.FencegateClient;
+import io.fencegate.core.grant.LeaseLimit;
+import io.fencegate.core.grant.Ticket;
+import io.fencegate.testkit.EmbeddedFencegate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The limit on releases outside the proxy, against a real sequencer. */
+@Tag("full")
+class OutsideReleasesTest {
+    private static final int CLIENTS = 1600;
+
+    @Test
+    void followsTheSequencersLimitOnClients() {
+        try (EmbeddedFencegate servers = EmbeddedFencegate.start();
+                FencegateClient java = FencegateClient.connect(servers.clientConfig());
+                Backends backends = new Backends()) {
+            java.limits().change(java.limits().now().with(LeaseLimit.CLIENTS, CLIENTS));
+            final TestConnection proxy = backends.connect(backends.start(servers.clientConfig()));
+            for (int i = 0; i < ClientIds.UNSHARED_MAX + CLIENTS / 4; i++) {
+                java.release(Ticket.parse(proxy.lock("busy")));
+            }
+            assertEquals(
+                    "OVERLOADED",
+                    proxy.acquire("busy", TestConnection.TTL_MS, 0).verdict());
+            proxy.release(proxy.lock("other")).value();
+        }
+    }
+}
