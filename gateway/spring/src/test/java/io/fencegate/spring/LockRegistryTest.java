@@ -64,6 +64,14 @@ class LockRegistryTest {
     }
 
     @Test
+    void theLockOfAThreadThatHasEndedIsFreedWithoutAGarbageCollection() throws Exception {
+        final Thread holder = new Thread(locks.obtain("orphan")::lock);
+        holder.start();
+        holder.join();
+        assertEquals(1, locks.executeLocked("orphan", Duration.ofSeconds(15), () -> 1));
+    }
+
+    @Test
     void onlyTheLastUnlockThrowsAndItFreesTheLock() {
         final FencedLock lock = locks.obtain("nested");
         lock.lock();

@@ -213,7 +213,8 @@ public class FencedLock implements Lock {
         return "FencedLock[" + NameText.printable(name) + "]";
     }
 
-    private Tenure tenure() {
+    /** Unlike {@link #held()}, it creates no handle, which would keep the lock of a thread that has ended. */
+    final Tenure tenure() {
         final Tenure current = locks.ofCurrentThread(name);
         final Tenure tenure = current != null ? current : locks.displacedOfCurrentThread(name);
         if (tenure == null) {

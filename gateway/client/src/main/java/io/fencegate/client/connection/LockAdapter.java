@@ -22,7 +22,7 @@ public abstract class LockAdapter extends FencedLock {
      * @throws IllegalMonitorStateException if this thread has not acquired the lock
      */
     protected final Supplier<LockLostException> loss() {
-        final Tenure tenure = held().tenure();
+        final Tenure tenure = tenure();
         return tenure::lossAfterRelease;
     }
 
@@ -32,6 +32,6 @@ public abstract class LockAdapter extends FencedLock {
      * @param action the action
      */
     protected final void onEnded(final Runnable action) {
-        held().tenure().onEnded(action);
+        tenure().onEnded(action);
     }
 }
