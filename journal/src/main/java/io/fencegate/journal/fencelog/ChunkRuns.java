@@ -23,14 +23,13 @@ public final class ChunkRuns {
 
     public ChunkRuns() {}
 
-    /** Notes that the offsets from {@code first} and before {@code end} hold chunks. */
+    /** Notes that the offsets from {@code first} and before {@code end} hold chunks. Only the last run can grow. */
     public void add(final long incarnation, final long first, final long end) {
         final LongArrayList bounds = runs.computeIfAbsent(incarnation, key -> new LongArrayList());
-        for (int i = bounds.size() - 1; i > 0; i -= 2) {
-            if (bounds.getLong(i) == first) {
-                bounds.setLong(i, end);
-                return;
-            }
+        final int last = bounds.size() - 1;
+        if (last > 0 && bounds.getLong(last) == first) {
+            bounds.setLong(last, end);
+            return;
         }
         bounds.addLong(first);
         bounds.addLong(end);
