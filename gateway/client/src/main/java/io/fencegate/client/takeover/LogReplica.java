@@ -65,7 +65,10 @@ public final class LogReplica {
 
     private long snapshotLoaded = SnapshotTracker.NONE;
 
-    /** Where the resource ended when the first records came; a snapshot before that is loaded. Negative until then. */
+    /**
+     * Where the resource ended when the first records came; a snapshot before that is loaded. Negative until then, and 0
+     * once the replica has loaded one or caught up.
+     */
     private long offsetAtStart = -1;
 
     /** Whether the state has rejected a snapshot, which the next take-over has to supersede. */
@@ -153,6 +156,7 @@ public final class LogReplica {
                         step = advance(feed, true);
                     } while (step == Step.APPLIED);
                     if (step == Step.NO_RECORDS) {
+                        offsetAtStart = 0;
                         return feed.offsetFirst();
                     }
                 }

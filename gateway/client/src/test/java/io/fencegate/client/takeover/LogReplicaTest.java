@@ -182,6 +182,19 @@ class LogReplicaTest {
     }
 
     @Test
+    void theFirstHolderOfALogSkipsItsSuccessorsSnapshotLikeAnyStandby() {
+        final Writer first = holder.takeOver();
+        holder.append(first, "a");
+        holder.replica.stepDown(first);
+        standby.saved = entry -> "wrong";
+        standby.replica.snapshot(standby.takeOver());
+
+        holder.replica.catchUp();
+        assertEquals(List.of("a"), holder.entries);
+        assertEquals(OptionalLong.empty(), holder.replica.loadedSnapshot());
+    }
+
+    @Test
     void aRecoveryWithoutTheEarlierHistoryFails() {
         final Writer writer = holder.takeOver();
         holder.append(writer, "a");
