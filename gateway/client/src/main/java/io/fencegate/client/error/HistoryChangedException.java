@@ -16,13 +16,32 @@ public final class HistoryChangedException extends RefusedException {
      * @param offset the offset at which the reader wanted to continue
      */
     public HistoryChangedException(final String resource, final long offset) {
+        this(resource, offset, "");
+    }
+
+    private HistoryChangedException(final String resource, final long offset, final String moreAdvice) {
         super(
                 new Explanation(
                         "The resource was deleted, or the gateway has lost records that were read",
-                        "Discard what was built from them, and read again from the start."),
+                        "Discard what was built from them, and read again from the start." + moreAdvice),
                 Verdict.HISTORY_CHANGED,
                 resource,
                 0,
                 offset < 0 ? "" : "offset=" + offset);
+    }
+
+    /**
+     * Creates the refusal of a plain offset that the connection has returned for an earlier history.
+     *
+     * @param resource the resource name
+     * @param offset the offset at which the reader wanted to start
+     * @return the exception
+     */
+    public static HistoryChangedException ofReturnedOffset(final String resource, final long offset) {
+        return new HistoryChangedException(
+                resource,
+                offset,
+                " An earlier read on this connection returned this offset. If yours is from a later receipt or list,"
+                        + " read from Bookmark.at(" + offset + ").");
     }
 }

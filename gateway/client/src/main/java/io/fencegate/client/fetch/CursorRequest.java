@@ -21,22 +21,26 @@ public final class CursorRequest extends LinkRequest {
     private final byte[] name;
     private final FetchCursor cursor;
 
+    /** The plain offset from which the read starts, if the connection has returned it; otherwise 0. */
+    private final long offsetReturned;
+
     /** Throws {@link IllegalArgumentException} if the name is invalid. */
     public CursorRequest(
             final String resource,
             final LogPosition start,
             final boolean isFollowing,
             final FetchCursor.Snapshots snapshots) {
-        this(resource, new FetchCursor(start, isFollowing, snapshots));
+        this(resource, new FetchCursor(start, isFollowing, snapshots), 0);
     }
 
-    CursorRequest(final String resource, final FetchCursor cursor) {
+    CursorRequest(final String resource, final FetchCursor cursor, final long offsetReturned) {
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
         }
         this.resource = resource;
         this.name = resource.getBytes(StandardCharsets.UTF_8);
         this.cursor = cursor;
+        this.offsetReturned = offsetReturned;
     }
 
     public String resource() {
@@ -84,7 +88,10 @@ public final class CursorRequest extends LinkRequest {
         final String offset = cursor.offsetFailed() < 0 ? "" : "offset=" + cursor.offsetFailed();
         return switch (cursor.failure()) {
             case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), cursor.loadsSnapshots());
-            case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.offsetFailed());
+            case HISTORY_CHANGED ->
+                offsetReturned > 0 && !cursor.isAccepted()
+                        ? HistoryChangedException.ofReturnedOffset(resource, offsetReturned)
+                        : new HistoryChangedException(resource, cursor.offsetFailed());
             case OFFSET_MISMATCH ->
                 new OffsetMismatchException(resource, 0, cursor.offsetFailed(), cursor.offsetNext());
             case CORRUPT_PAYLOAD ->

@@ -37,7 +37,9 @@ public record ReadStart(String resource, long offset, LogPosition position, Fetc
     public CursorRequest request(final boolean isFollowing, final FetchCursor.Snapshots snapshots) {
         final boolean repeatsChunks = offset != position.offset() && snapshots != FetchCursor.Snapshots.SKIP;
         final LogPosition from = repeatsChunks ? LogPosition.at(offset) : position;
-        return new CursorRequest(resource, new FetchCursor(from, isFollowing, snapshots, origin));
+        final boolean wasReturned = origin == FetchCursor.Origin.OFFSET && from.gateway() != null;
+        return new CursorRequest(
+                resource, new FetchCursor(from, isFollowing, snapshots, origin), wasReturned ? offset : 0);
     }
 
     /** Returns the bookmark of a position in this resource. */
