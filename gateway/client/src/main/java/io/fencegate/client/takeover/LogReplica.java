@@ -438,7 +438,7 @@ public final class LogReplica {
     }
 
     private void trim(final LogWriter holder, final long before) {
-        if (before > offsetTrimmed) {
+        if (before > offsetTrimmed && state.acceptsSnapshot(before)) {
             holder.trim(before);
             offsetTrimmed = before;
         }
@@ -446,6 +446,10 @@ public final class LogReplica {
 
     /** Returns what the state has thrown, or null if the snapshot is complete. */
     private Throwable writeChunks(final LogWriter holder) {
+        if (!state.acceptsSnapshot(position.offset())) {
+            // Standbys would ignore a snapshot here, because another history had a faulty one at this offset.
+            position = after(SnapshotOutput.skipOffset(holder, position.offset()), position.incarnation());
+        }
         final long offset = position.offset();
         final SnapshotOutput output = new SnapshotOutput(holder, offset);
         Throwable unsaved = null;

@@ -30,6 +30,13 @@ final class SnapshotOutput extends OutputStream {
         chunk = new byte[Math.max(1, Math.min(CHUNK_LENGTH_MAX, writer.chunkLengthMax()))];
     }
 
+    /** Fills one offset with an unfinished snapshot, which every reader ignores, and returns its chunk. */
+    static LogWriter.Written skipOffset(final LogWriter writer, final long offset) {
+        final SnapshotOutput unfinished = new SnapshotOutput(writer, offset);
+        unfinished.send(RecordFlags.CHUNK);
+        return unfinished.finish(false);
+    }
+
     @Override
     public void write(final int value) throws IOException {
         makeRoom();

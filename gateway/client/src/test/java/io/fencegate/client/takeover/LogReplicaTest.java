@@ -194,6 +194,22 @@ class LogReplicaTest {
         assertEquals(OptionalLong.empty(), holder.replica.loadedSnapshot());
     }
 
+    /** The offsets were those of faulty snapshots in another resource, or before a deletion. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aHolderNeverTrimsAtAnOffsetThatItsStateRejects(final long rejectedLast) {
+        final UnaryOperator<LogState> option = state -> state.withoutSnapshot(1).withoutSnapshot(rejectedLast);
+        final Node first = new Node(option);
+        final Writer writer = first.takeOver();
+        first.append(writer, "a");
+        assertEquals(2, first.replica.snapshotAndTrim(writer));
+        assertEquals(rejectedLast == 1 ? 2 : 0, resource.offsetFirst);
+
+        final Node next = new Node(option);
+        next.takeOver();
+        assertEquals(List.of("a"), next.entries);
+    }
+
     @Test
     void aRecoveryWithoutTheEarlierHistoryFails() {
         final Writer writer = holder.takeOver();
