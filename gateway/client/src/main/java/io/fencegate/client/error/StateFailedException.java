@@ -45,8 +45,9 @@ public final class StateFailedException extends FencegateException {
         return new StateFailedException(
                 new Explanation(
                         "The log's state failed to load a snapshot",
-                        "If load is at fault, fix it. If save is, stop the holder before its next snapshot trims the"
-                                + " history, fix save, and open the log with state.withoutSnapshot(" + offset
+                        "If load is at fault, fix it. If save is, stop the standbys and then the holder, because the"
+                                + " next snapshot of any of them trims the history. Fix save, and open the log with state.withoutSnapshot("
+                                + offset
                                 + ") to start from the previous snapshot and the records since."),
                 resource,
                 offset,
