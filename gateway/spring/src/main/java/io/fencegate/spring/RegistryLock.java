@@ -27,44 +27,54 @@ class RegistryLock extends LockAdapter {
 
     @Override
     public void lock() {
+        final int shutdowns = work.shutdowns();
         super.lock();
-        track(true);
+        track(shutdowns, true);
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
+        final int shutdowns = work.shutdowns();
         super.lockInterruptibly();
-        track(true);
+        track(shutdowns, true);
     }
 
     @Override
     public boolean tryLock() {
-        return track(super.tryLock());
+        return track(work.shutdowns(), super.tryLock());
     }
 
     @Override
     public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
-        return track(super.tryLock(time, unit));
+        return track(work.shutdowns(), super.tryLock(time, unit));
     }
 
     /** Implements {@code DistributedLock}. */
     public void lock(final Duration ttl) {
+        final int shutdowns = work.shutdowns();
         withTtl(ttl).lock();
-        track(true);
+        track(shutdowns, true);
     }
 
     /** Implements {@code DistributedLock}. */
     public boolean tryLock(final Duration wait, final Duration ttl) throws InterruptedException {
-        return track(withTtl(ttl).tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS));
+        return track(work.shutdowns(), withTtl(ttl).tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS));
     }
 
     private FencedLock withTtl(final Duration ttl) {
         return gate.lock(name(), ttl).throwOnOutage();
     }
 
-    private boolean track(final boolean isAcquired) {
+    /** A shutdown does not wait for a thread that was still queued, so its work would lose its beans and its lock. */
+    private boolean track(final int shutdownsBefore, final boolean isAcquired) {
         if (isAcquired && holdCount() == 1) {
-            onEnded(work.begin());
+            final Runnable end = work.tryBegin(shutdownsBefore);
+            if (end == null) {
+                super.unlock();
+                throw new IllegalStateException(
+                        "The lock " + name() + " was not taken, because the application began to shut down meanwhile.");
+            }
+            onEnded(end);
         }
         return isAcquired;
     }

@@ -2,9 +2,12 @@ package io.fencegate.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
@@ -15,6 +18,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,6 +183,26 @@ class ShutdownTest {
         finish(awaitWaiting(context::close));
         work.join();
         assertEquals(List.of("began", "wrote", "destroyed"), seen);
+    }
+
+    @Test
+    void aThreadThatIsStillQueuedDoesNotStartItsWork(final FencegateConnection other) throws Exception {
+        context.refresh();
+        final FencegateLockRegistry locks = context.getBean(FencegateLockRegistry.class);
+        final FutureTask<Boolean> work = new FutureTask<>(() -> locks.executeLocked("queued", () -> seen.add("began")));
+        final Thread waiter = new Thread(work);
+        final HeldLock elsewhere = other.mutex("queued").acquire();
+        waiter.start();
+        Await.until(() -> Arrays.stream(waiter.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(FencedLock.class.getName())));
+        context.stop();
+        elsewhere.close();
+
+        final Throwable refusal =
+                assertThrows(ExecutionException.class, work::get).getCause();
+        assertTrue(refusal.getMessage().contains("began to shut down"), refusal::toString);
+        assertEquals(List.of(), seen);
+        assertTrue(locks.obtain("queued").tryLock(1, TimeUnit.MINUTES));
     }
 
     @Test
