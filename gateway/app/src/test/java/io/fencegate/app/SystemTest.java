@@ -224,6 +224,8 @@ class SystemTest {
         final String[] fromFile = {"read", "marked", "--bookmark-file", file.toString(), "--from-offset", "next"};
         call("a\n", "write", "marked", "--ticket", ticket);
         assertEquals("", call("", fromFile).out());
+        // As Windows saves it.
+        Files.writeString(file, Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16);
         call("b\nc\n", "write", "marked", "--ticket", ticket);
         assertEquals("b\nc\n", call("", fromFile).out());
         final String first = call("", "read", "marked", "--from-bookmark", "start", "--json")

@@ -6,9 +6,9 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.launch.AtomicFile;
 import io.fencegate.client.LogReader;
 import io.fencegate.client.log.Bookmark;
+import io.fencegate.codecs.text.TextFiles;
+import io.fencegate.codecs.text.UnusableFileException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +41,10 @@ final class BookmarkFile {
         if (!Files.isRegularFile(file)) {
             throw failure("read", "it is not an accessible regular file");
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return parse("--bookmark-file " + file, new String(in.readNBytes(LENGTH_MAX), StandardCharsets.ISO_8859_1));
+        try {
+            return parse("--bookmark-file " + file, TextFiles.read(file, LENGTH_MAX));
+        } catch (final UnusableFileException unusable) {
+            throw new CommandException(ExitCode.USAGE, "--bookmark-file " + unusable.getMessage());
         } catch (final IOException e) {
             throw failure("read", e.toString());
         }

@@ -279,7 +279,7 @@ final class ClientErrors {
             case TRIMMED -> "the record was removed by retention";
             case HISTORY_CHANGED ->
                 "the resource was deleted, or the gateway has lost records that were already read;"
-                        + " read it again from its first offset";
+                        + " discard what was built from them and any --bookmark-file, and read again from the start";
             case UNSUPPORTED ->
                 "the gateway does not have offsets, which this command needs; upgrade it"
                         + " (a replicated gateway has them once every member is upgraded and running)";

@@ -54,9 +54,9 @@ import picocli.CommandLine.Parameters;
             "  two",
             "  $ fencegate read orders --bookmark-file orders.bookmark -f",
             "",
-            "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written)"
-                    + " or TRIMMED (removed by a trim or by retention); 2 invalid usage; 3 gateway unreachable; 4 the"
-                    + " gateway was restored, or lost a record that was printed."
+            "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written),"
+                    + " TRIMMED (removed by a trim or by retention) or HISTORY_CHANGED; 2 invalid usage; 3 gateway"
+                    + " unreachable; 4 without a bookmark, the gateway was restored, or lost a record that was printed."
         })
 public final class ReadCommand extends ClientCommand {
     private static final int POLL_LIMIT = 64;
