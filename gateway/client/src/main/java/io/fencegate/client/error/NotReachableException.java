@@ -34,6 +34,6 @@ public class NotReachableException extends FencegateException {
     }
 
     private static String withCause(final String details, final Throwable cause) {
-        return cause == null ? details : details + " cause=" + cause.getMessage();
+        return cause == null || cause.getMessage() == null ? details : details + " cause=" + cause.getMessage();
     }
 }
