@@ -13,6 +13,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.Replay;
 import io.fencegate.journal.recovery.RecordView.Kind;
+import io.fencegate.storage.session.SessionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,6 +83,8 @@ class IdentityWireTest {
     @Test
     void aReopenIsJournaledOnlyIfTheSenderChangesOrIsUnknown() {
         fixture.credentials = WireLogin.BOOK;
+        // A closed session counts until the media driver reports it.
+        fixture.limits = new SessionLimits(8, 8, 30_000_000_000L, 10_000_000_000L, 2);
         fixture.launch();
         openWithAlicesTicket("alice", "proxy");
         openWithAlicesTicket("alice", "proxy");
@@ -104,7 +107,7 @@ class IdentityWireTest {
     private void openWithAlicesTicket(final String principal, final String label) {
         try (WireClient client = fixture.ipc(ALICE)) {
             WireLogin.of(client, principal, principal);
-            client.hello();
+            assertEquals("Welcome", client.hello().name);
             client.sendIdentify(label);
             assertEquals("Opened OPENED", client.open("orders/1", T1).brief());
             assertEquals("Opened OPENED", client.open("orders/1", T1).brief());

@@ -226,11 +226,11 @@ class LineByHandTest {
         assertEquals("Opened", reply().name);
         alice.sendWrite(0, T1, 2, "new".getBytes(StandardCharsets.US_ASCII));
         assertNull(replyWithoutSync());
-        assertEquals(5, journal.position(), "behind the start of this generation, which is synced");
+        assertEquals(6, journal.position(), "after the start of this generation, which is synced, and the reopen");
         try (WireClient whole = fixture.replaying(false);
                 WireClient late = fixture.replaying(false)) {
             whole.sendReplay("orders", 0, 0, 0, true);
-            late.sendReplay("orders", 5, 0, 0, true);
+            late.sendReplay("orders", 6, 0, 0, true);
             assertEquals("ReplayBegun", reply(whole).name);
             assertEquals("ReplayBegun", reply(late).name);
             assertEquals("old", new String(reply(whole).payload, StandardCharsets.US_ASCII));
