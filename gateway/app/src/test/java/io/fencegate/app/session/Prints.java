@@ -19,7 +19,7 @@ final class Prints {
     private static final String[][] VARYING = {
         {"fg1\\.[^ \"]+", "TICKET"},
         {"\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME"},
-        {"(?<=label=|\"label\":\"| )[\\w.-]+:\\d+(?=[\";]| *$| +\\d+$| +[\\w.-]+:\\d+$)", "HOST:PID"},
+        {"(?<=label=|\"label\":\"|\"fenceLabel\":\"| )[\\w.-]+:\\d+(?=[\";]| *$| +\\d+$| +[\\w.-]+:\\d+$)", "HOST:PID"},
         {"-[0-9a-f]{5,8}(?![0-9a-f])", "-CRC"},
         {"\\b[0-9a-f]{16}\\b", "ID"},
         {"localhost:\\d+", "localhost:PORT"},
