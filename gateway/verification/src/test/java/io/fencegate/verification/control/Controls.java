@@ -40,7 +40,7 @@ final class Controls {
             Control.of(
                     "a write below the fence is accepted",
                     "S3",
-                    1075,
+                    1581,
                     300,
                     Patch.call(
                             FLOW,
@@ -279,7 +279,7 @@ final class Controls {
             Control.of(
                     "an open below the ceiling leaves no witness",
                     "STATE",
-                    465,
+                    1614,
                     300,
                     Patch.call(CEILING, "offsetToAwait", "LongConsumer.accept", "{ }")),
             Control.of(
