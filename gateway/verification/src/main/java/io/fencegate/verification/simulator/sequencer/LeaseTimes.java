@@ -99,7 +99,7 @@ final class LeaseTimes {
         }
     }
 
-    /** A holder is told how much time its lease has left. */
+    /** A response reports how much time a lease has left. */
     void onConfirmed(final String resource, final long token, final long remainingMs) {
         final Run run = runs.get(resource);
         if (run != null && run.token == token && run.isReleased && remainingMs > 0) {
