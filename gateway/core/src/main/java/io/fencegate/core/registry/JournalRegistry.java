@@ -3,11 +3,14 @@ package io.fencegate.core.registry;
 import io.fencegate.core.grant.Partition;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Records which journal serves each partition, so that a lost journal cannot pass for a new one. No two entries share a
- * name, so there are at most {@link Partition#COUNT_MAX}. {@code Registry.tla} models the rules for one partition.
+ * Records which journal serves each partition and how far it has got, so that a lost journal cannot pass for a new one,
+ * nor an old copy for the current one. No two entries share a name, so there are at most {@link Partition#COUNT_MAX}.
+ * {@code Registry.tla} and {@code CheckIn.tla} model the rules for one partition.
  *
  * <p>Deterministic; not thread-safe.
  */
@@ -17,8 +20,11 @@ public final class JournalRegistry {
             .thenComparingInt(entry -> entry.partition().index());
 
     private final List<JournalEntry> entries = new ArrayList<>();
+    private final Map<Partition, Progress> progress = new HashMap<>();
     private long revision;
     private boolean hasGaps;
+    private boolean hasCheckIns;
+    private boolean hasForgotten;
 
     /** Returns the entries, by partition count and index. The caller must not modify the list. */
     public List<JournalEntry> entries() {
@@ -38,6 +44,21 @@ public final class JournalRegistry {
     /** Notes evidence that gateways have run which this registry does not know. That is never undone. */
     public void onGap() {
         hasGaps = true;
+    }
+
+    /** Applies the rules of the feature level that has check-ins from now on. Earlier ones stay for replays. */
+    public void enableCheckIns() {
+        hasCheckIns = true;
+    }
+
+    /** Returns whether an entry was removed since check-ins were enabled. */
+    public boolean hasForgotten() {
+        return hasForgotten;
+    }
+
+    /** Returns the progress of an entry, which may be null. */
+    public Progress progressOf(final JournalEntry entry) {
+        return entry == null ? Progress.NONE : progress.getOrDefault(entry.partition(), Progress.NONE);
     }
 
     /** Returns at most {@code countMax} entries from an index on, which may be out of range. */
@@ -82,6 +103,25 @@ public final class JournalRegistry {
         return response(RegistryOutcome.CHANGED, wanted);
     }
 
+    /**
+     * Decides a check-in, and applies it. The caller has authenticated it, and has applied its effect on tokens.
+     *
+     * @param token and {@code nowMs} are passed on in the response
+     */
+    public Standing checkIn(final CheckIn request, final long token, final long nowMs) {
+        final JournalEntry journal = request.journal();
+        final JournalEntry known = findOverlap(journal.partition());
+        final RegistryOutcome refusal = refusalOf(new JournalChange(RegistryAction.ADOPT, journal), known);
+        final RegistryOutcome outcome;
+        if (refusal != null) {
+            outcome = refusal;
+        } else {
+            outcome = request.isReport() ? report(request, known, nowMs) : RegistryOutcome.UNCHANGED;
+        }
+        final JournalEntry stored = findOverlap(journal.partition());
+        return new Standing(outcome, stored, progressOf(stored), token, nowMs, hasForgotten);
+    }
+
     /** Restores the revision and the gaps from a snapshot. */
     public void restore(final long snapshotRevision, final boolean snapshotHasGaps) {
         revision = snapshotRevision;
@@ -100,6 +140,42 @@ public final class JournalRegistry {
         entries.add(entry);
     }
 
+    /** Restores an entry's progress from a snapshot. */
+    public void restoreProgress(final Partition partition, final Progress stored) {
+        progress.put(partition, stored);
+    }
+
+    /** Restores from a snapshot that an entry was removed. */
+    public void restoreForgotten() {
+        hasForgotten = true;
+    }
+
+    private RegistryOutcome report(final CheckIn request, final JournalEntry known, final long nowMs) {
+        final JournalEntry journal = request.journal();
+        if (known != null && isReplacement(journal, known)) {
+            if (request.kind() != CheckIn.Kind.REPLACE) {
+                return RegistryOutcome.TAKEN;
+            }
+        } else {
+            final Stamp stamp = progressOf(known).reports().get(request.member()).stamp();
+            if (!stamp.equals(request.expected()) && !stamp.equals(request.next())) {
+                return RegistryOutcome.OUTDATED;
+            }
+        }
+        if (!journal.equals(known)) {
+            hasGaps |= known == null;
+            replace(known, journal);
+        }
+        final long seenMs = request.isStopping() ? 0 : Math.max(1, nowMs);
+        final Report report = new Report(request.next(), request.place(), request.position(), seenMs);
+        progress.put(journal.partition(), progressOf(journal).with(request.member(), report, request.tokenHighest()));
+        return RegistryOutcome.CHANGED;
+    }
+
+    private static boolean isReplacement(final JournalEntry journal, final JournalEntry known) {
+        return journal.journalId() != known.journalId() || journal.floor() > known.floor();
+    }
+
     private RegistryOutcome refusalOf(final JournalChange change, final JournalEntry known) {
         final JournalEntry journal = change.journal();
         if (known == null) {
@@ -113,22 +189,38 @@ public final class JournalRegistry {
                     ? null
                     : RegistryOutcome.OVERLAP;
         }
-        // The members of a cluster agree on their journal by themselves.
-        return isSame || journal.floor() > known.floor() || exists && journal.isSameCluster(known)
+        return isSame || journal.floor() > known.floor() || exists && isChosenByCluster(journal, known)
                 ? null
                 : RegistryOutcome.TAKEN;
+    }
+
+    /**
+     * Member 0 drops the journal that it has registered if another member has one. The disks of a replaced cluster look
+     * the same, but have a lower floor, or return after the registered journal has served.
+     */
+    private boolean isChosenByCluster(final JournalEntry journal, final JournalEntry known) {
+        return journal.isSameCluster(known)
+                && (!hasCheckIns
+                        || journal.floor() == known.floor()
+                                && !progressOf(known).hasReports());
     }
 
     /** After a split, the other parts get entries too, so that none of them can pass for new. */
     private void replace(final JournalEntry known, final JournalEntry wanted) {
         entries.add(wanted);
         if (known != null) {
+            final Progress before = progressOf(known);
+            final Progress inherited = wanted.partition().equals(known.partition()) ? before : before.ofChild();
             entries.remove(known);
+            progress.remove(known.partition());
+            progress.put(wanted.partition(), isReplacement(wanted, known) ? inherited.ofReplacement() : inherited);
             final Partition whole = known.partition();
             final int count = wanted.partition().count();
             for (int index = whole.index(); index < count; index += whole.count()) {
                 if (index != wanted.partition().index()) {
-                    entries.add(new JournalEntry(new Partition(index, count), known.journalId(), known.floor(), 0, ""));
+                    final Partition part = new Partition(index, count);
+                    entries.add(new JournalEntry(part, known.journalId(), known.floor(), 0, ""));
+                    progress.put(part, inherited);
                 }
             }
         }
@@ -144,6 +236,8 @@ public final class JournalRegistry {
             return response(RegistryOutcome.TAKEN, known);
         }
         entries.remove(known);
+        progress.remove(known.partition());
+        hasForgotten = hasCheckIns;
         revision++;
         return response(RegistryOutcome.CHANGED, known);
     }

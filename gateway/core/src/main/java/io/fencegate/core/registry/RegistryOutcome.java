@@ -11,7 +11,9 @@ public enum RegistryOutcome {
     /** A journal with another partition count has some of the same names. */
     OVERLAP(11),
     /** The partition has no entry, but may have had a journal. */
-    UNPROVEN(12);
+    UNPROVEN(12),
+    /** The registry does not have the stamp that a report expects. */
+    OUTDATED(13);
 
     private final int code;
 
