@@ -1,0 +1,54 @@
+package io.fencegate.core.checkin;
+
+import io.fencegate.core.registry.Report;
+import io.fencegate.core.registry.Standing;
+import java.util.List;
+
+/**
+ * Tells a server that was killed from one that still serves at another place, by whether it goes on checking in. This
+ * only keeps a copy from stopping the original. If it errs, the stamps still let only one of them continue.
+ *
+ * <p>Deterministic; not thread-safe.
+ */
+final class SilenceWatch {
+    /** A server that has not checked in for this long counts as stopped. */
+    static final long SILENCE_MS = 3 * CheckInSession.IDLE_INTERVAL_MS;
+
+    /** A killed server's last check-in may arrive late, so one is no sign of life. */
+    private static final int CHECK_INS_OF_LIVE = 2;
+
+    private long seenMs;
+    private long sinceMs;
+    private int checkIns;
+
+    enum Finding {
+        SILENT,
+        UNDECIDED,
+        SERVING
+    }
+
+    /**
+     * Looks at the latest check-ins of the servers that this one would displace.
+     *
+     * @param nowMs a monotonic time, which also ends the wait if the sequencer's clock was set back
+     */
+    Finding observe(final List<Report> reports, final long place, final Standing standing, final long nowMs) {
+        final long latestMs = reports.stream()
+                .filter(report -> report.place() != place)
+                .mapToLong(Report::seenMs)
+                .max()
+                .orElse(0);
+        if (latestMs == 0 || standing.nowMs() - latestMs >= SILENCE_MS) {
+            return Finding.SILENT;
+        }
+        if (latestMs != seenMs) {
+            checkIns += seenMs == 0 ? 0 : 1;
+            seenMs = latestMs;
+            sinceMs = nowMs;
+        }
+        if (checkIns >= CHECK_INS_OF_LIVE) {
+            return Finding.SERVING;
+        }
+        return nowMs - sinceMs >= SILENCE_MS ? Finding.SILENT : Finding.UNDECIDED;
+    }
+}
