@@ -4,6 +4,10 @@ import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.queue.QueueRecordSource;
+import io.fencegate.journal.recovery.FenceLedger;
+import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.JournalRecovery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,6 +57,29 @@ public record JournalIdentity(long journalId, long floor) {
     public static long storedFloor(final Path journal) {
         try (FenceLogFiles files = FenceLogFiles.open(new JournalDirectory(journal))) {
             return files.checkpoint().floor();
+        }
+    }
+
+    /**
+     * Recovers a journal in memory to find its highest fence. That takes as long as a start.
+     *
+     * @param journal its directory
+     * @return the highest token that has been a fence, or 0
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if the journal is damaged
+     */
+    public static long fenceHighest(final Path journal) {
+        final JournalDirectory directory = new JournalDirectory(journal);
+        try (FenceLedger table = new FenceLedger(new SecureRandom().nextLong());
+                FenceLogFiles files = FenceLogFiles.open(directory);
+                QueueRecordSource records = new QueueRecordSource(directory, files.journalId(), false)) {
+            JournalRecovery.recover(files, records, files.journalId(), files.syncedPosition(), table);
+            final FenceState resource = new FenceState();
+            long highest = 0;
+            for (int handle = 0; handle < table.size(); handle++) {
+                table.read(handle, resource);
+                highest = Math.max(highest, Math.max(resource.token(), resource.reclaimedToken()));
+            }
+            return highest;
         }
     }
 
@@ -126,7 +153,8 @@ public record JournalIdentity(long journalId, long floor) {
             throw new UncheckedIOException("cannot remove the reserved ID: file=" + directory.reservedId(), e);
         }
         try {
-            if (floor.token() > 0 && floor.token() > floorOf(directory)) {
+            // With a drill's floor, an earlier release's init would replace the registered journal for good.
+            if (floor.token() > floorOf(directory) && floor.token() < Long.MAX_VALUE) {
                 write(directory.declaredFloor(), floor.token());
             }
         } catch (final IOException e) {

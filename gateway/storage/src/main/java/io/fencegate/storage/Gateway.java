@@ -107,6 +107,16 @@ public final class Gateway implements AutoCloseable {
         return agents.counters();
     }
 
+    /** {@return the position of the journal's last record, also after closing} */
+    public long position() {
+        return journal.position();
+    }
+
+    /** {@return the highest token that has been a fence, or 0, also after closing} */
+    public long fenceHighest() {
+        return fences.fenceHighest();
+    }
+
     /**
      * Internal: syncs all fences and gives up the token ceiling, for a process that is about to halt without closing
      * the gateway. Its next start then refuses no holder, even if shared memory is gone. Any thread may call it.

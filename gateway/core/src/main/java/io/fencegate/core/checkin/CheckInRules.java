@@ -156,7 +156,10 @@ public final class CheckInRules {
 
     private boolean coversFences() {
         final long reported = standing.progress().tokenHighest();
-        return server.storedFloor() >= reported || fenceHighest.getAsLong() >= reported;
+        // A split's child may lack the name that had its parent's highest token.
+        return !own.partition().equals(known.partition())
+                || server.storedFloor() >= reported
+                || fenceHighest.getAsLong() >= reported;
     }
 
     private Report reportOf(final int member) {

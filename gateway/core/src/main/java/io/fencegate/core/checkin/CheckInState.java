@@ -46,7 +46,7 @@ public record CheckInState(
     }
 
     /** Returns whether the stamps belong to a journal. A higher floor makes it another one. */
-    boolean isOf(final JournalEntry journal) {
+    public boolean isOf(final JournalEntry journal) {
         return journalId == journal.journalId() && floor == journal.floor();
     }
 

@@ -48,6 +48,7 @@ public final class OffHeapFenceTable implements FenceTable {
     private int size;
     private long floor;
     private long reclaimedToken;
+    private volatile long fenceHighest;
 
     /** Null while the table is numbered. */
     private ProvisionalOffsets provisional;
@@ -137,7 +138,19 @@ public final class OffHeapFenceTable implements FenceTable {
         UnsafeApi.putLong(slot + OWNER_OFFSET, NO_SESSION);
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, 0);
         arena.grant(handle, request.clientId(), request.seal());
+        onFence(request.token());
         return handle;
+    }
+
+    private void onFence(final long token) {
+        if (token > fenceHighest) {
+            fenceHighest = token;
+        }
+    }
+
+    /** Returns the highest token that has been a fence, or 0. Any thread may call it, also after closing. */
+    public long fenceHighest() {
+        return fenceHighest;
     }
 
     /**
@@ -187,6 +200,7 @@ public final class OffHeapFenceTable implements FenceTable {
      */
     public void restoreReclaimed(final int handle, final long token) {
         reclaimedToken = Math.max(reclaimedToken, token);
+        onFence(token);
         if (isVacant(handle)) {
             UnsafeApi.putLong(slot(handle) + TOKEN_OFFSET, token);
         }
