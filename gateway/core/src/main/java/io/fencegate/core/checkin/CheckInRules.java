@@ -115,8 +115,7 @@ public final class CheckInRules {
             return accept(ownStamp, false, false);
         }
         final boolean isSequencerBehind = reported.count() < confirmed.count();
-        if (earlier != null
-                && (isSequencerBehind || reported.isNone() && earlier.objection() == Objection.ROLLED_BACK)) {
+        if (earlier != null && (isSequencerBehind || !mayLiftRefusal(reported))) {
             return new Decision.Refused(earlier);
         }
         if (isSequencerBehind) {
@@ -132,13 +131,19 @@ public final class CheckInRules {
         return isDeclaredIntact && coversFences() ? accept(ownStamp, false, true) : refuse(Objection.ROLLED_BACK);
     }
 
+    /** A sequencer that was rolled back may match a refused directory again, so a match alone lifts little. */
+    private boolean mayLiftRefusal(final Stamp reported) {
+        return switch (earlier.objection()) {
+            case IN_USE, UNREGISTERED -> true;
+            case ROLLED_BACK -> state.intent() == Intent.INTACT && !reported.isNone();
+            case TAKEN, OVERLAP -> standing.hasForgotten() || server.role() == Server.Role.MEMBER && !state.isOf(own);
+            case FLOOR_TOO_LOW -> false;
+        };
+    }
+
     private Decision asSuccessor() {
         if (earlier != null && !isAwaitedInit() && earlier.objection() != Objection.IN_USE) {
             return new Decision.Refused(earlier);
-        }
-        if (!confirmed.isNone()) {
-            // The sequencer has had this journal, and has lost that.
-            return accept(confirmed, true, false);
         }
         final Stamp reported = reportOf(state.member()).stamp();
         final boolean wasCurrent = server.role() == Server.Role.SINGLE
@@ -147,8 +152,9 @@ public final class CheckInRules {
         if (!wasCurrent && server.storedFloor() < standing.progress().tokenHighest()) {
             return refuse(Objection.FLOOR_TOO_LOW);
         }
-        if (state.intent() == Intent.REPLACE) {
-            return accept(Stamp.NONE, true, false);
+        // With a confirmed stamp, the sequencer has had this journal, and has lost that.
+        if (!confirmed.isNone() || state.intent() == Intent.REPLACE) {
+            return accept(confirmed, true, false);
         }
         final boolean isSameGateway = known.location().isEmpty() || known.location().equals(own.location());
         return isSameGateway || server.isFloorGiven() ? accept(Stamp.NONE, true, true) : refuse(Objection.UNREGISTERED);

@@ -222,10 +222,14 @@ public final class CheckInSession {
         }
     }
 
+    /** Stores how high tokens have been, so that the next floor lifts the refusal even if the sequencer goes back. */
     private void refuse(final Refusal refusal) {
         phase = Phase.REFUSED;
-        state = state.refused(refusal);
-        if (!refusal.equals(stored.refusal())) {
+        state = state.refused(refusal).knowing(Math.max(standing.token(), refusal.floorRequired()));
+        if (state.intent() == Intent.INTACT) {
+            state = state.with(Intent.NONE);
+        }
+        if (!state.equals(stored)) {
             trySave(state);
         }
     }
