@@ -12,6 +12,7 @@ import io.fencegate.cluster.integrity.MetadataCopy;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.cluster.membership.RollbackMark;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +40,7 @@ import org.agrona.IoUtil;
  * <pre>
  *   directory/node.lock   the lock
  *            /archive/    the log and the snapshots
- *            /cluster/    the last vote, the recording log and the membership file
+ *            /cluster/    the last vote, the recording log, the membership file and any rollback mark
  *            /run/        mark files and error logs of the running process; the metadata copy and commit mark
  *            /raft-aside/ the last archive/, cluster/ and run/ that were set aside
  *   aeronDirectory/       the media driver's buffers
@@ -103,6 +104,9 @@ final class NodeDirectories implements AutoCloseable {
      * @return whether all belong to one cluster, so that the nodes may vote without a status exchange
      */
     static boolean confirmMembership(final List<NodeDirectories> all) {
+        if (all.stream().anyMatch(NodeDirectories::isRolledBack)) {
+            return false;
+        }
         if (all.stream().allMatch(node -> node.membership.state() == DirectoryState.EMPTY)) {
             final List<Long> initialIncarnations =
                     all.stream().map(node -> node.membership.incarnation()).toList();
@@ -204,7 +208,7 @@ final class NodeDirectories implements AutoCloseable {
                     + " is member " + found.memberId() + " of " + found.members() + ", but this node is member "
                     + memberId + " of " + members + "; check --node, --dir and " + role + ".members");
         }
-        if (found.state() == DirectoryState.SEEDING) {
+        if (found.state() == DirectoryState.SEEDING && !isRolledBack()) {
             IoUtil.delete(archive(), true);
             IoUtil.delete(cluster(), true);
             return storeMembership(found.with(DirectoryState.EMPTY, Membership.noIncarnations(members)));
@@ -215,6 +219,10 @@ final class NodeDirectories implements AutoCloseable {
                     + " from the other members");
         }
         return found;
+    }
+
+    private boolean isRolledBack() {
+        return RollbackMark.exists(cluster().toPath());
     }
 
     private Membership createMembership(

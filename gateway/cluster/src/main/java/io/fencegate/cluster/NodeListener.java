@@ -9,7 +9,10 @@ public interface NodeListener {
     enum Reason {
         /** The node's settings conflict with the cluster's, or its directory belongs to another cluster. */
         CONFIGURATION,
-        /** The others have purged log that this node lacks. Close it, {@link ClusterNode#setAside} and launch again. */
+        /**
+         * The node's directory was rolled back, or the others have purged log that it lacks. Close the node,
+         * {@link ClusterNode#setAside} and launch again.
+         */
         DIRECTORY_OUTDATED,
         /** A recording is corrupt. Close the node, {@link ClusterNode#setAside} and launch again. */
         FILE_DAMAGED,

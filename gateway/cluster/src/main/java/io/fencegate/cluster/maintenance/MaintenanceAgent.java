@@ -12,6 +12,7 @@ import io.fencegate.cluster.membership.Membership;
 import io.fencegate.cluster.membership.MembershipTracker;
 import io.fencegate.cluster.membership.MembershipTracker.Decision;
 import io.fencegate.cluster.membership.MembershipTracker.SeedGoal;
+import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.cluster.membership.StatusExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,6 +51,7 @@ public final class MaintenanceAgent implements Agent {
     private volatile LogPositions extent = LogPositions.EMPTY;
     private String lastReported = "";
     private boolean isRefused;
+    private boolean isRolledBack;
     private long foreignStatuses;
     private long nextReadinessCheckMs;
     private long nextTickMs;
@@ -79,6 +81,7 @@ public final class MaintenanceAgent implements Agent {
         this.control = control;
         this.errorHandler = errorHandler;
         membership = Membership.read(node.cluster());
+        isRolledBack = RollbackMark.exists(node.cluster());
         members = new MembershipTracker(
                 node.role(),
                 node.memberId(),
@@ -121,6 +124,11 @@ public final class MaintenanceAgent implements Agent {
         if (aeron.isClosed()) {
             // The client closes itself after a long pause, which unmaps the counters that are read below.
             throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
+        }
+        if (isRolledBack) {
+            // It sends no status, so the others count it as down.
+            control.onOutdated(RollbackMark.FINDING);
+            return work;
         }
         work += exchange.poll();
         if (nowMs >= nextReadinessCheckMs) {

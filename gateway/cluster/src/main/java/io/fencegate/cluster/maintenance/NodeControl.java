@@ -28,7 +28,7 @@ public interface NodeControl {
     /** Reports that the node must stop, because its directory or login settings conflict with the cluster's. */
     void onRefused(String message);
 
-    /** Reports that the node must stop, because the other members have purged log that it lacks. */
+    /** Reports that the node must stop, because it was rolled back or the others have purged log that it lacks. */
     void onOutdated(String message);
 
     /** Reports that the maintenance agent has terminated. Unless the node is closing, this is fatal. */

@@ -3,13 +3,9 @@ package io.fencegate.cluster.membership;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +31,10 @@ public record Membership(
     public static final String FILE_NAME = "membership";
 
     private static final String FORMAT = "1";
+
+    /** The same fields. Releases that do not know {@link RollbackMark} take this format for damage, and do not vote. */
+    private static final String FORMAT_ROLLED_BACK = "1-rolled-back";
+
     private static final long CLUSTER_ID_MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
     /** Validates the values and copies the list. */
@@ -95,7 +95,7 @@ public record Membership(
             if (values.containsKey("checksum") && !text.equals(withChecksum(text.substring(text.indexOf('\n') + 1)))) {
                 throw new IllegalArgumentException("checksum mismatch");
             }
-            if (!FORMAT.equals(values.get("format"))) {
+            if (!FORMAT.equals(values.get("format")) && !FORMAT_ROLLED_BACK.equals(values.get("format"))) {
                 throw new IllegalArgumentException("format=" + values.get("format") + " expected=" + FORMAT);
             }
             final List<Long> initialIncarnations = new ArrayList<>();
@@ -121,31 +121,21 @@ public record Membership(
      * @throws UncheckedIOException if it cannot be written
      */
     public void write(final Path directory) {
-        final String text = "format=" + FORMAT + "\nmemberId=" + memberId + "\nmembers=" + members + "\nstanding="
+        write(directory, FORMAT);
+    }
+
+    /** Replaces the file by one that earlier releases refuse. */
+    void writeRolledBack(final Path directory) {
+        write(directory, FORMAT_ROLLED_BACK);
+    }
+
+    private void write(final Path directory, final String format) {
+        final String text = "format=" + format + "\nmemberId=" + memberId + "\nmembers=" + members + "\nstanding="
                 + state + "\nincarnation=" + Long.toHexString(incarnation) + "\nfounders="
                 + initialIncarnations.stream().map(Long::toHexString).collect(Collectors.joining(","))
                 + "\n";
-        final Path temporary = directory.resolve(FILE_NAME + ".new");
         try {
-            Files.createDirectories(directory);
-            try (FileChannel channel = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                final ByteBuffer bytes = ByteBuffer.wrap(withChecksum(text).getBytes(StandardCharsets.US_ASCII));
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
-            Files.move(
-                    temporary,
-                    directory.resolve(FILE_NAME),
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
-            sync(directory);
-            sync(directory.getParent());
+            SyncedFile.replace(directory.resolve(FILE_NAME), withChecksum(text).getBytes(StandardCharsets.US_ASCII));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write the membership file: file=" + directory.resolve(FILE_NAME), e);
         }
@@ -155,12 +145,6 @@ public record Membership(
         final CRC32C crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.ISO_8859_1));
         return "checksum=" + Long.toHexString(crc.getValue()) + "\n" + text;
-    }
-
-    private static void sync(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     private static long newIncarnation() {
