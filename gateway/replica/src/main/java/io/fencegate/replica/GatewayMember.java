@@ -8,18 +8,21 @@ import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.membership.LogPositions;
+import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
+import java.nio.file.Path;
 
 /**
  * A member of a replicated gateway running in this process, with its own media driver. If its journal or its Raft
- * directory is damaged or out of date, it starts again and replaces that by a copy from its peers. While they cannot
+ * directory is damaged, out of date or rolled back, it starts again and replaces that by a copy from its peers. While they cannot
  * provide one, it changes nothing and waits. Any other failure goes to the listener, which normally ends the process.
  *
  * <p>Thread-safe.
@@ -33,6 +36,14 @@ public final class GatewayMember implements AutoCloseable {
 
     /** Guarded by the supervisor. */
     private String journalDefect;
+
+    /** The service of the latest run, which may have ended. Null before the first. */
+    private volatile ReplicaService latest;
+
+    /** The values of the last run before that one that opened the journal. */
+    private volatile long positionBefore;
+
+    private volatile long fenceHighestBefore;
 
     private GatewayMember(final MemberConfig config, final NodeListener listener, final Runnable onDriverLaunched) {
         this.config = config;
@@ -73,6 +84,26 @@ public final class GatewayMember implements AutoCloseable {
         return member;
     }
 
+    /**
+     * Durably marks a member's directory as rolled back. From its next start the member neither votes, confirms nor
+     * leads. It keeps its files until a majority runs without it, and then sets its Raft directory aside, which removes
+     * the mark, and copies the log. Earlier releases treat the directory as damaged.
+     *
+     * <p>The directory may be marked already, or in use. A running member does not notice the mark, so stop it.
+     *
+     * @param directory the member's data directory
+     * @param advice one or more sentences that end the member's notice while it waits for a majority
+     * @throws java.io.UncheckedIOException if the mark cannot be written
+     */
+    public static void markRolledBack(final Path directory, final String advice) {
+        RollbackMark.write(directory.resolve("cluster"), advice);
+    }
+
+    /** Returns whether a member's data directory is marked as rolled back. */
+    public static boolean isRolledBack(final Path directory) {
+        return RollbackMark.exists(directory.resolve("cluster"));
+    }
+
     /** {@return this member's ID, counted from 0} */
     public int memberId() {
         return memberId;
@@ -99,10 +130,24 @@ public final class GatewayMember implements AutoCloseable {
         return running != null && running.replicaService().isServing();
     }
 
-    /** {@return the position of the last record in this member's journal, or 0 while that is not open} */
+    /**
+     * Returns the position of the last record in this member's journal. Does not allocate.
+     *
+     * @return 0 until the journal is first open; the last value while the member restarts, and after closing
+     */
     public long position() {
-        final HostedReplica running = supervisor.running();
-        return running == null ? 0 : running.replicaService().position();
+        final ReplicaService service = latest;
+        return service != null && service.hasOpened() ? service.position() : positionBefore;
+    }
+
+    /**
+     * Returns the highest token that has been a fence in this member's journal, reclaimed or not. Does not allocate.
+     *
+     * @return 0 until the journal is open and has a fence; the last value while the member restarts, and after closing
+     */
+    public long fenceHighest() {
+        final ReplicaService service = latest;
+        return service != null && service.hasOpened() ? service.fenceHighest() : fenceHighestBefore;
     }
 
     /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */
@@ -121,6 +166,9 @@ public final class GatewayMember implements AutoCloseable {
         try {
             final HostedReplica replica = HostedReplica.launch(config, run, journalDefect);
             journalDefect = null;
+            positionBefore = position();
+            fenceHighestBefore = fenceHighest();
+            latest = replica.replicaService();
             return replica;
         } catch (final DamagedDirectoryException damaged) {
             run.onStopped(

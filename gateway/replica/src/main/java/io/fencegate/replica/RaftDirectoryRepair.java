@@ -2,7 +2,9 @@ package io.fencegate.replica;
 
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.journal.JournalRole;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -18,7 +20,9 @@ record RaftDirectoryRepair(MemberConfig config, NodeSupervisor<HostedReplica> su
     void run(final String cause) {
         final OptionalLong clusterId = findClusterId();
         supervisor.setAside(
-                cause,
+                RollbackMark.exists(cluster())
+                        ? "member " + config.node().memberId() + " " + RollbackMark.FINDING
+                        : cause,
                 () -> clusterId.isEmpty()
                         ? 0
                         : HostedReplica.peersOf(config, clusterId.getAsLong()).countRunning(),
@@ -30,7 +34,15 @@ record RaftDirectoryRepair(MemberConfig config, NodeSupervisor<HostedReplica> su
                         ? " until a majority runs without it: start the other members"
                         : ", because no file names its cluster: if the other members are serving, stop it and move "
                                 + directory() + " away")
-                + ". If they are damaged too, see \"Recover from the loss of a majority\" in docs/replication.md";
+                + ". " + lastResort();
+    }
+
+    private String lastResort() {
+        final String given = RollbackMark.advice(cluster());
+        return given.isEmpty()
+                ? "If they are " + (RollbackMark.exists(cluster()) ? "rolled back" : "damaged")
+                        + " too, see \"Recover from the loss of a majority\" in docs/replication.md"
+                : given;
     }
 
     /** The membership file may be the damaged one, so the journal's role is read first. */
@@ -41,11 +53,17 @@ record RaftDirectoryRepair(MemberConfig config, NodeSupervisor<HostedReplica> su
             return ofJournal;
         }
         try {
-            final Membership membership = Membership.read(directory().resolve("cluster"));
-            return membership == null ? OptionalLong.empty() : OptionalLong.of(membership.clusterId());
+            final Membership membership = Membership.read(cluster());
+            return membership == null || membership.state() == DirectoryState.EMPTY
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(membership.clusterId());
         } catch (final CorruptFileException damaged) {
             return OptionalLong.empty();
         }
+    }
+
+    private Path cluster() {
+        return directory().resolve("cluster");
     }
 
     private Path directory() {

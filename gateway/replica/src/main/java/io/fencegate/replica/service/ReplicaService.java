@@ -51,6 +51,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private volatile JournalSeeding seeding;
     private volatile boolean isCancelled;
     private volatile boolean isOpen;
+    private volatile boolean hasOpened;
     private long writerSession = ReplicaSnapshot.NO_SESSION;
     private long batchPosition;
     private boolean hasCaughtUp;
@@ -88,9 +89,19 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         return isOpen && leader.isServing();
     }
 
-    /** {@return the position of the journal's last record, or 0 before it is open; any thread} */
+    /** {@return whether the journal is open, or has been; any thread} */
+    public boolean hasOpened() {
+        return hasOpened;
+    }
+
+    /** {@return the position of the journal's last record; any thread, once {@link #hasOpened}, also after closing} */
     public long position() {
-        return isOpen ? replica.journal().position() : 0;
+        return replica.journal().position();
+    }
+
+    /** {@return the journal's highest fence; any thread, once {@link #hasOpened}, also after closing} */
+    public long fenceHighest() {
+        return replica.state().fenceHighest();
     }
 
     /** Ends a wait for a peer's journal, so that the service thread can be stopped. Any thread. */
@@ -118,6 +129,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         server.offer(replica.journal(), start.partition(), leader);
         peersFile.write(members);
         eventLoop = replica.agents().line();
+        hasOpened = true;
         isOpen = true;
     }
 

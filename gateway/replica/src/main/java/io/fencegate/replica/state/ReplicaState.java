@@ -33,6 +33,7 @@ public final class ReplicaState {
     private long logStart;
     private long loggedPosition;
     private int loggedFingerprint;
+    private volatile long fenceHighest;
 
     /**
      * Continues a recovered journal.
@@ -50,6 +51,11 @@ public final class ReplicaState {
         journalId = end.journalId();
         position = end.position();
         fingerprint = end.fingerprint();
+        long highest = fences.reclaimedToken();
+        for (int handle = 0; handle < fences.size(); handle++) {
+            highest = Math.max(highest, fences.token(handle));
+        }
+        fenceHighest = highest;
     }
 
     /**
@@ -150,6 +156,11 @@ public final class ReplicaState {
         return position;
     }
 
+    /** {@return the highest token that has been a fence, reclaimed or not, or 0 if there is none; any thread} */
+    public long fenceHighest() {
+        return fenceHighest;
+    }
+
     /** {@return the generation of the journal} */
     public long generation() {
         return journal.generation();
@@ -231,6 +242,9 @@ public final class ReplicaState {
         if (handle != record.handle()) {
             throw new IllegalStateException(
                     "the log assigns a different handle: handle=" + record.handle() + " expected=" + handle);
+        }
+        if (record.token() > fenceHighest) {
+            fenceHighest = record.token();
         }
     }
 }
