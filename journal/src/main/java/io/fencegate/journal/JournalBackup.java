@@ -18,9 +18,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -32,6 +34,7 @@ import org.agrona.collections.MutableBoolean;
  */
 public final class JournalBackup {
     private static final int ATTEMPTS_MAX = 5;
+    private static final int RULES_LOOKBACK_MAX = 32;
     private static final int MIB_SHIFT = 20;
     private static final Pattern CONTENT = Pattern.compile(
             "(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4|" + KeptDirectory.PATHS);
@@ -39,6 +42,7 @@ public final class JournalBackup {
     private final Path source;
     private final Backups backups;
     private final Consumer<String> progress;
+    private final UnaryOperator<List<String>> sequencerRules;
     private final FileCopy copier;
     private long previousPosition;
     private long journalId;
@@ -52,7 +56,12 @@ public final class JournalBackup {
      */
     public record Result(Path directory, long position, long bytesCopied) {}
 
-    private JournalBackup(final Path source, final Path target, final Consumer<String> progress) {
+    private JournalBackup(
+            final Path source,
+            final Path target,
+            final UnaryOperator<List<String>> sequencerRules,
+            final Consumer<String> progress) {
+        this.sequencerRules = sequencerRules;
         this.source = source;
         this.progress = progress;
         backups = new Backups(target);
@@ -72,7 +81,26 @@ public final class JournalBackup {
      * @throws JournalCorruptException if the journal is damaged
      */
     public static Result run(final Path source, final Path target, final Consumer<String> progress) throws IOException {
-        return new JournalBackup(source, target, progress).run();
+        return run(source, target, UnaryOperator.identity(), progress);
+    }
+
+    /**
+     * Like {@link #run(Path, Path, Consumer)}, and stores the sequencer's rules in the manifest.
+     *
+     * @param source the journal
+     * @param target a directory of this journal's backups, or a new or empty one
+     * @param sequencerRules gets the lines of the newest backup that has any, and returns those to store
+     * @param progress receives a description of the current step
+     * @return the backup
+     * @throws IOException if reading or writing fails
+     */
+    public static Result run(
+            final Path source,
+            final Path target,
+            final UnaryOperator<List<String>> sequencerRules,
+            final Consumer<String> progress)
+            throws IOException {
+        return new JournalBackup(source, target, sequencerRules, progress).run();
     }
 
     /**
@@ -195,6 +223,22 @@ public final class JournalBackup {
         }
     }
 
+    /** The newest backups may be damaged, or made by a release that does not store the rules. */
+    private List<String> previousRules() throws IOException {
+        for (final Path backup :
+                backups.newestFirst().stream().limit(RULES_LOOKBACK_MAX).toList()) {
+            try {
+                final List<String> lines = Manifest.read(backup).sequencer();
+                if (!lines.isEmpty()) {
+                    return lines;
+                }
+            } catch (final JournalCorruptException | NoSuchFileException unusable) {
+                continue;
+            }
+        }
+        return List.of();
+    }
+
     /**
      * The newest backup is restored by default, so its position must not decrease, as it could after a trial restore.
      */
@@ -238,7 +282,8 @@ public final class JournalBackup {
         if (partition.isPresent()) {
             files.add(partition.get());
         }
-        final Manifest manifest = new Manifest(journalId, end.position(), files.files());
+        final Manifest manifest =
+                new Manifest(journalId, end.position(), files.files(), sequencerRules.apply(previousRules()));
         requireNotOlder(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);

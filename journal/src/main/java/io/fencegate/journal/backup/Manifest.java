@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,8 +18,9 @@ import java.util.zip.CRC32C;
  *
  * @param position of the last record
  * @param files by path within the journal
+ * @param sequencer the sequencer's rules as lines of printable ASCII, which releases that do not know them skip
  */
-public record Manifest(long journalId, long position, Map<String, Content> files) {
+public record Manifest(long journalId, long position, Map<String, Content> files, List<String> sequencer) {
     static final String FILE_NAME = "manifest";
 
     /** Enough for 200,000 segments. */
@@ -30,6 +32,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
     private static final Pattern HEAD = Pattern.compile(FORMAT + "journalId ([0-9a-f]{16})\nposition (\\d{1,18})\n");
     private static final Pattern FILE =
             Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*){0,8})$");
+    private static final Pattern SEQUENCER = Pattern.compile("(?m)^sequencer ([ -~]+)$");
 
     /** A file's length in bytes and its CRC-32C. */
     public record Content(long length, int crc) {}
@@ -63,7 +66,11 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 .forEach(line -> files.put(
                         line.group(3),
                         new Content(Long.parseLong(line.group(2)), HexFormat.fromHexDigits(line.group(1)))));
-        return new Manifest(HexFormat.fromHexDigitsToLong(head.group(1)), Long.parseLong(head.group(2)), files);
+        return new Manifest(
+                HexFormat.fromHexDigitsToLong(head.group(1)),
+                Long.parseLong(head.group(2)),
+                files,
+                SEQUENCER.matcher(body).results().map(line -> line.group(1)).toList());
     }
 
     /** Returns whether a directory has a file that starts like a manifest, even if the rest is damaged. */
@@ -85,6 +92,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 new StringBuilder(FORMAT + "journalId " + HEX.toHexDigits(journalId) + "\nposition " + position + "\n");
         files.forEach((path, content) ->
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
+        sequencer.forEach(line -> body.append("sequencer " + line + "\n"));
         final String text = withChecksum(body.toString());
         if (text.length() > LENGTH_MAX) {
             throw new IOException(tooLong(text.length()) + "; let retention remove segments");

@@ -4,10 +4,14 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
 import io.fencegate.app.journal.JournalChoice;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.request.ClientCommand;
+import io.fencegate.client.FencegateClient;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.backup.UnusableDirectoryException;
@@ -16,12 +20,13 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.replica.backup.CompletenessCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,25 +37,25 @@ import picocli.CommandLine.Parameters;
             "Back up a gateway's journal, also while it runs.",
             "Adds a verified, numbered backup to TARGET. It has every write that was acknowledged before the command began,"
                     + " and shares unchanged segments with the previous backup. Keys and credentials are not included.",
+            "It also saves the access rules and limits of the sequencer that runs in DIR, or that the options name. If it"
+                    + " cannot read them, it keeps the previous backup's, warns, and prints rules=previous or rules=missing.",
             "For a member of a replicated gateway, it first asks the leader and waits for the member to catch up. If that"
                     + " is not possible, it warns that writes may be missing, and prints complete=false."
         },
         footer = {
             "",
             "Example:",
-            "  $ fencegate backup /var/lib/fencegate /backup/fencegate",
+            "  $ fencegate backup /var/lib/fencegate /backup/fencegate --config fencegate.properties",
             "",
             "Exit codes: 0 success; 2 invalid usage, no journal, or the target is unusable or full;"
                     + " 3 --require-complete was given and writes may be missing; 4 the journal is damaged."
         })
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends ClientCommand {
     private static final String UNCHANGED = "; no backup was added, and earlier ones are unchanged";
     private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
+    /** From a partition's member's journal up to the data directory. */
+    private static final int DEPTH_MAX = 5;
 
     @Parameters(
             index = "0",
@@ -69,23 +74,65 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Fail, instead of warning, if acknowledged writes may be missing.")
     private boolean isCompleteRequired;
 
+    private SequencerRules current;
+
     public BackupCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, Target.SEQUENCER);
     }
 
     @Override
-    public Integer call() {
-        final Path journal = JournalChoice.longest(directory, terminal);
+    protected Optional<Path> defaultDirectory() {
+        final Path given = directory.toAbsolutePath().normalize();
+        return Stream.iterate(given, Objects::nonNull, Path::getParent)
+                .limit(DEPTH_MAX)
+                .filter(path -> Files.exists(DataDirectory.endpointsFile(path)))
+                .findFirst()
+                .or(() -> Optional.of(given));
+    }
+
+    @Override
+    protected void prepare() {
+        // The directories are checked when they are read.
+    }
+
+    @Override
+    protected int execute(final FencegateClient client) {
+        current = SequencerRules.read(client);
+        return ExitCode.DONE.code();
+    }
+
+    @Override
+    protected int run(final Configuration settings, final Path dataDirectory) {
+        final Path journal = JournalChoice.longest(directory, terminal());
         final CompletenessCheck.Result check = checkCompleteness(journal);
         if (check.doubt().isPresent() && isCompleteRequired) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE, warningOf(check.doubt().get()) + UNCHANGED);
         }
-        final JournalBackup.Result backup = backUp(journal);
+        final RulesBackup rules = readRules(settings, dataDirectory);
+        final JournalBackup.Result backup = backUp(journal, rules);
         final Optional<String> warning = check.doubtAt(backup.position()).map(BackupCommand::warningOf);
-        print(backup, warning);
-        warning.ifPresent(text -> terminal.printNotice("warning: " + text));
+        final boolean isExternal = settings.get(Settings.TOKENS_ISSUER).isExternal() && !hasSequencer();
+        final Optional<String> rulesWarning = isExternal ? Optional.empty() : rules.warning();
+        printResult(backup, warning, isExternal ? "none" : rules.origin().label(), rulesWarning);
+        warning.ifPresent(text -> terminal().printNotice("warning: " + text));
+        rulesWarning.ifPresent(text -> terminal().printNotice("warning: " + text));
         return (warning.isPresent() && isCompleteRequired ? ExitCode.NOT_REACHABLE : ExitCode.DONE).code();
+    }
+
+    /** The journal is backed up whatever happens here. */
+    private RulesBackup readRules(final Configuration settings, final Path dataDirectory) {
+        if (!hasSequencer()) {
+            return RulesBackup.failed("no sequencer is known; name it with --config or --sequencer");
+        }
+        try {
+            super.run(RulesRestore.withShortTimeout(settings), dataDirectory);
+            return RulesBackup.of(current);
+        } catch (final CommandException failed) {
+            return RulesBackup.failed(failed.getMessage());
+        } catch (final RuntimeException failed) {
+            return RulesBackup.failed("cannot start a client: " + failed);
+        }
     }
 
     private static String warningOf(final String doubt) {
@@ -93,7 +140,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private CompletenessCheck.Result checkCompleteness(final Path journal) {
-        final Progress progress = Progress.start(terminal, "waiting for the leader to confirm the journal's end");
+        final Progress progress = Progress.start(terminal(), "waiting for the leader to confirm the journal's end");
         try {
             return CompletenessCheck.await(journal, MEMBER_TIMEOUT);
         } catch (final UncheckedIOException failed) {
@@ -103,23 +150,31 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private void print(final JournalBackup.Result backup, final Optional<String> warning) {
+    private void printResult(
+            final JournalBackup.Result backup,
+            final Optional<String> warning,
+            final String rules,
+            final Optional<String> rulesWarning) {
         final JsonObject json = new JsonObject()
                 .put("backup", backup.directory().toString())
                 .put("position", backup.position())
                 .put("bytesCopied", backup.bytesCopied())
                 .put("complete", warning.isEmpty());
         warning.ifPresent(text -> json.put("warning", text));
-        terminal.print(
-                output.json()
-                        ? json.toString()
-                        : "BACKED_UP backup=" + backup.directory() + " position=" + backup.position() + " bytesCopied="
-                                + backup.bytesCopied() + (warning.isEmpty() ? "" : " complete=false"));
+        json.put("rules", rules);
+        rulesWarning.ifPresent(text -> json.put("rulesWarning", text));
+        terminal()
+                .print(
+                        json()
+                                ? json.toString()
+                                : "BACKED_UP backup=" + backup.directory() + " position=" + backup.position()
+                                        + " bytesCopied=" + backup.bytesCopied() + " rules=" + rules
+                                        + (warning.isEmpty() ? "" : " complete=false"));
     }
 
-    private JournalBackup.Result backUp(final Path journal) {
-        try (Progress progress = Progress.start(terminal, "reading the journal: dir=" + journal)) {
-            return JournalBackup.run(journal, target, progress::update);
+    private JournalBackup.Result backUp(final Path journal, final RulesBackup rules) {
+        try (Progress progress = Progress.start(terminal(), "reading the journal: dir=" + journal)) {
+            return JournalBackup.run(journal, target, rules::choose, progress::update);
         } catch (final UnusableDirectoryException | JournalForeignException | JournalTrimmedException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage() + UNCHANGED);
         } catch (final IOException | UncheckedIOException failed) {

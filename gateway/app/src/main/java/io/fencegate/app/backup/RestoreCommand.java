@@ -45,14 +45,17 @@ import picocli.CommandLine.Parameters;
             "Restore a gateway's journal from a backup.",
             "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token"
                     + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
-                    + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost."
+                    + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost.",
+            "A rebuilt sequencer also gets the backup's access rules and limits. Rules or limits that were set in the"
+                    + " sequencer are never overwritten."
         },
         footer = {
             "",
-            "Example:",
+            "Examples:",
             "  $ fencegate restore /backup/fencegate --dir /var/lib/fencegate",
+            "  $ fencegate restore /backup/fencegate --rules-only --credentials root.login",
             "",
-            "Exit codes: 0 restored; 1 the sequencer refused the lease; 2 invalid usage, no backup, a journal is in"
+            "Exit codes: 0 restored; 1 the sequencer refused the lease or, with --rules-only, the rules, or has others; 2 invalid usage, no backup, a journal is in"
                     + " the way, the floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is"
                     + " incomplete or damaged."
         })
@@ -77,6 +80,11 @@ public final class RestoreCommand extends ClientCommand {
             description = "Resource whose lease is acquired for the new token. Default: fencegate.restore.")
     private String lease;
 
+    @Option(
+            names = "--rules-only",
+            description = "Restore only the sequencer's access rules and limits. The gateway may keep running.")
+    private boolean isRulesOnly;
+
     private long floor;
 
     public RestoreCommand(final Terminal terminal) {
@@ -86,6 +94,9 @@ public final class RestoreCommand extends ClientCommand {
     @Override
     protected void prepare() {
         requireName(lease);
+        if (isRulesOnly && floorText != null) {
+            throw new CommandException(ExitCode.USAGE, "--rules-only restores no journal, so it takes no --floor");
+        }
         if (floorText != null) {
             floor = floorText.contains("/") ? Formats.parseToken(floorText) : Formats.parseNumber("--floor", floorText);
         }
@@ -93,6 +104,14 @@ public final class RestoreCommand extends ClientCommand {
 
     @Override
     protected int run(final Configuration settings, final Path directory) {
+        final RulesRestore rules = new RulesRestore(
+                settings,
+                directory,
+                terminal(),
+                (config, action) -> withClient(config, client -> action.apply(client, principal())));
+        if (isRulesOnly) {
+            return rules.runAlone(backup, json());
+        }
         PartitionDirectories.requireOneGateway(directory);
         GatewayDirectory.requireSingle(directory);
         final JournalConfig journal = new JournalConfig(
@@ -109,7 +128,7 @@ public final class RestoreCommand extends ClientCommand {
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);
             }
-            printResult(restore, journal.directory());
+            printResult(restore, journal.directory(), rules.runAfterJournal(restore.backup()));
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {
             throw new CommandException(
@@ -173,17 +192,17 @@ public final class RestoreCommand extends ClientCommand {
         }
     }
 
-    private void printResult(final JournalRestore restore, final Path journal) {
+    private void printResult(final JournalRestore restore, final Path journal, final RulesRestore.Result rules) {
         terminal()
                 .print(
                         json()
-                                ? new JsonObject()
-                                        .put("backup", restore.backup().toString())
-                                        .put("position", restore.position())
-                                        .putExact("floor", floor)
-                                        .put("journal", journal.toString())
+                                ? rules.putInto(new JsonObject()
+                                                .put("backup", restore.backup().toString())
+                                                .put("position", restore.position())
+                                                .putExact("floor", floor)
+                                                .put("journal", journal.toString()))
                                         .toString()
                                 : "RESTORED backup=" + restore.backup() + " position=" + restore.position() + " floor="
-                                        + floor + " journal=" + journal);
+                                        + floor + " journal=" + journal + rules.text());
     }
 }

@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -69,6 +70,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     private ClientOptions options;
 
     private Progress progress;
+    private Login login;
     private Configuration configuration;
 
     protected ClientCommand(final Terminal terminal, final Target target) {
@@ -78,6 +80,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        defaultDirectory().ifPresent(options::defaultDirectory);
         configuration = options.read(terminal);
         if (target != Target.GATEWAY
                 && !options.hasRemoteUrl()
@@ -99,6 +102,15 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @return the exit code
      */
     protected int run(final Configuration settings, final Path directory) {
+        return withClient(settings, this::execute);
+    }
+
+    /**
+     * Connects, and returns the result of an action.
+     *
+     * @throws CommandException if the client fails
+     */
+    protected final <T> T withClient(final Configuration settings, final Function<FencegateClient, T> action) {
         configuration = settings;
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
         requireEndpoints();
@@ -106,7 +118,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         try (MediaDriver driver = aeronDirectory.isPresent() ? null : Drivers.launchEmbedded(configuration);
                 FencegateClient client = FencegateClient.connect(clientConfig(
                         aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
-            return execute(client);
+            return action.apply(client);
         } catch (final WriteUnansweredException inDoubt) {
             // Takes precedence over an unknown host, because the record may have been accepted.
             throw ClientErrors.of(inDoubt, options.directory(terminal));
@@ -121,6 +133,16 @@ public abstract class ClientCommand implements Callable<Integer> {
         } finally {
             progress.close();
         }
+    }
+
+    /** Returns the absolute data directory that the command's own arguments imply, as the default of {@code --dir}. */
+    protected Optional<Path> defaultDirectory() {
+        return Optional.empty();
+    }
+
+    /** Returns the name with which the command logs in, which is empty if it does not. */
+    protected final String principal() {
+        return login().principal().name();
     }
 
     /** Returns the TTL in the connection string. */
@@ -265,8 +287,8 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** A missing server signature is reported as wrong credentials, although they may be correct. */
     private void explainRequiredSignature(final FencegateException failure) {
-        final boolean isLogin = failure instanceof LoginRefusedException login
-                        && login.refusal() == LoginRefusal.WRONG_CREDENTIALS
+        final boolean isLogin = failure instanceof LoginRefusedException refusedLogin
+                        && refusedLogin.refusal() == LoginRefusal.WRONG_CREDENTIALS
                 || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
         if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
             terminal.printNotice(
@@ -290,7 +312,15 @@ public abstract class ClientCommand implements Callable<Integer> {
         return target == Target.SEQUENCER ? config.withGateway(null) : config;
     }
 
+    /** A command may connect twice, and a pipe can be read only once. */
     private Login login() {
+        if (login == null) {
+            login = readLogin();
+        }
+        return login;
+    }
+
+    private Login readLogin() {
         final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
         final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
         final Optional<Login> inUrl = options.login(isSignatureRequired);

@@ -54,6 +54,12 @@ public final class ClientOptions {
     private String timeout;
 
     private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
+    private Path defaultDirectory;
+
+    /** Replaces the default of {@code --dir}. If {@code up} runs there, {@code $FENCEGATE_URL} is ignored too. */
+    void defaultDirectory(final Path directory) {
+        defaultDirectory = directory;
+    }
 
     /** Returns whether {@code --print-config} was given. */
     boolean printOnly() {
@@ -65,7 +71,9 @@ public final class ClientOptions {
         return url.directory()
                 .filter(given -> !hasDirectoryFlag())
                 .map(given -> given.toAbsolutePath().normalize())
-                .orElseGet(() -> configuration.directory(terminal));
+                .orElseGet(() -> defaultDirectory == null || hasDirectoryFlag()
+                        ? configuration.directory(terminal)
+                        : defaultDirectory);
     }
 
     /** Reads and validates the configuration. */
@@ -117,7 +125,7 @@ public final class ClientOptions {
             if (urlText != null) {
                 return ConnectionString.parse(urlText);
             }
-            return hasDirectoryFlag()
+            return hasDirectoryFlag() || defaultDirectory != null && Files.exists(LocalEndpoints.file(defaultDirectory))
                     ? url
                     : ConnectionString.fromEnvironment(terminal.environment()).orElse(url);
         } catch (final IllegalArgumentException invalid) {

@@ -1,0 +1,247 @@
+package io.fencegate.app.backup;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.app.launch.StoppedSequencer;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.session.lease.SequencerLimits;
+import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.Right;
+import io.fencegate.core.grant.LeaseLimit;
+import io.fencegate.journal.backup.Backups;
+import io.fencegate.journal.backup.Manifest;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Puts a backup's access rules and limits into a sequencer in which they were never changed. Every change names the
+ * revision that it has read, so a concurrent one is never overwritten.
+ *
+ * <p>Runs on the main thread.
+ */
+final class RulesRestore {
+    private static final String SHORT_TIMEOUT = "5s";
+
+    private final Configuration settings;
+    private final Path directory;
+    private final Terminal terminal;
+    private final Connector connector;
+
+    /** Runs an action with a client of the sequencer and the name of its login, or throws {@link CommandException}. */
+    @FunctionalInterface
+    interface Connector {
+        Result run(Configuration settings, BiFunction<FencegateClient, String, Result> action);
+    }
+
+    /** What happened to the access rules, or to the limits. */
+    enum Outcome {
+        /** The backup has none. */
+        NONE,
+        /** The sequencer got the backup's. */
+        RESTORED,
+        /** The sequencer had the backup's already. */
+        SAME,
+        /** The sequencer has others, and keeps them. */
+        KEPT,
+        /** The sequencer did not respond, or refused. */
+        FAILED;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The outcome of a restore. */
+    record Result(Outcome access, Outcome limits) {
+        static final Result NONE = new Result(Outcome.NONE, Outcome.NONE);
+
+        JsonObject putInto(final JsonObject json) {
+            return json.put("accessRules", access.label()).put("limits", limits.label());
+        }
+
+        /** Returns the fields to append to a line; none if the backup has nothing for the sequencer. */
+        String text() {
+            return equals(NONE) ? "" : " accessRules=" + access.label() + " limits=" + limits.label();
+        }
+    }
+
+    RulesRestore(
+            final Configuration settings, final Path directory, final Terminal terminal, final Connector connector) {
+        this.settings = settings;
+        this.directory = PartitionDirectories.outerOf(directory);
+        this.terminal = terminal;
+        this.connector = connector;
+    }
+
+    /** Shortens the default timeout, for a command that succeeds without the sequencer too. */
+    static Configuration withShortTimeout(final Configuration settings) {
+        return settings.origin(Settings.CLIENT_TIMEOUT).equals(Configuration.DEFAULT_ORIGIN)
+                ? settings.with(Map.of(Settings.CLIENT_TIMEOUT, SHORT_TIMEOUT), "the command")
+                : settings;
+    }
+
+    /** Restores the rules of a backup whose journal has been restored. A failure is only a warning. */
+    Result runAfterJournal(final Path backup) {
+        try {
+            final Optional<SequencerRules> saved = read(backup).filter(rules -> !rules.isEmpty());
+            if (saved.isEmpty()) {
+                return Result.NONE;
+            }
+            return restore(saved.get(), withShortTimeout(settings), StoppedSequencer.isIn(settings, directory), false);
+        } catch (final CommandException failed) {
+            terminal.printNotice("warning: the sequencer's access rules and limits were not restored: "
+                    + failed.getMessage() + "; if it was rebuilt, run: fencegate restore " + backup + " --rules-only");
+            return new Result(Outcome.FAILED, Outcome.FAILED);
+        }
+    }
+
+    /**
+     * Runs {@code restore --rules-only}, which also finishes an interrupted restore of the rules.
+     *
+     * @param source one backup, or a directory of backups
+     * @return the exit code
+     */
+    int runAlone(final Path source, final boolean isJson) {
+        final Path backup = choose(source);
+        final SequencerRules saved = read(backup)
+                .orElseThrow(() -> new CommandException(
+                        ExitCode.USAGE,
+                        "the backup lacks the sequencer's access rules and limits: backup=" + backup
+                                + "; name another backup, or set them with fencegate sequencer access and limits"));
+        final boolean isStopped = !hasEndpoints() && StoppedSequencer.isIn(settings, directory);
+        final Result result = saved.isEmpty() ? Result.NONE : restore(saved, settings, isStopped, true);
+        final JsonObject json = new JsonObject()
+                .put("backup", backup.toString())
+                .put("savedAt", saved.savedAt().toString());
+        terminal.print(
+                isJson
+                        ? result.putInto(json).toString()
+                        : "RULES backup=" + backup + " savedAt=" + saved.savedAt() + " accessRules="
+                                + result.access.label() + " limits=" + result.limits.label());
+        if (result.access != Outcome.KEPT && result.limits != Outcome.KEPT) {
+            return ExitCode.DONE.code();
+        }
+        terminal.printError("the sequencer keeps its " + (result.access == Outcome.KEPT ? "access rules" : "limits")
+                + ", which were set since it was built and differ from the backup's; those are listed in "
+                + backup.resolve("manifest") + "; make changes with fencegate sequencer access and limits");
+        return ExitCode.REFUSED.code();
+    }
+
+    private boolean hasEndpoints() {
+        return !settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
+    }
+
+    private Result restore(
+            final SequencerRules saved, final Configuration client, final boolean isStopped, final boolean mayResume) {
+        if (!isStopped && !hasEndpoints()) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE, "no sequencer is known; start it, or name it with --config or --sequencer");
+        }
+        try (Components components = new Components(() -> false)) {
+            return connector.run(
+                    isStopped ? StoppedSequencer.launch(settings, directory, terminal, components) : client,
+                    (sequencer, principal) -> {
+                        final AccessPlan plan = new AccessPlan(
+                                saved.access().rules(), sequencer.access().rules(), principal);
+                        final Outcome access = restoreAccess(sequencer, plan, mayResume);
+                        return new Result(access, restoreLimits(sequencer, saved.limits()));
+                    });
+        }
+    }
+
+    private Outcome restoreAccess(final FencegateClient client, final AccessPlan plan, final boolean mayResume) {
+        if (plan.saved().isEmpty()) {
+            return Outcome.NONE;
+        }
+        if (plan.isSame()) {
+            return Outcome.SAME;
+        }
+        if (!SequencerRules.isInitial(plan.live()) && !(mayResume && plan.isPartlyApplied())) {
+            return Outcome.KEPT;
+        }
+        if (!plan.keepsOperator()) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "the rules would lock this login out; give the sequencer its sequencer.credentials.file, and pass"
+                            + " --credentials of one of the backup's operators: "
+                            + plan.saved().stream()
+                                    .filter(rule -> Right.OPERATE.isIn(rule.rights()))
+                                    .map(AccessRule::principal)
+                                    .toList());
+        }
+        long revision = plan.live().revision();
+        for (final AccessRule rule : plan.additions()) {
+            revision = client.access().allow(rule, revision);
+        }
+        if (plan.removal().isPresent()) {
+            revision = client.access().forbid(plan.removal().get(), revision);
+        }
+        if (plan.hasNewOperator()) {
+            terminal.printNotice("the sequencer's operator keeps all rights, although it is no operator in the backup:"
+                    + " principal=" + plan.principal() + "; to remove them, use: fencegate sequencer access forbid");
+        }
+        return revision == plan.live().revision() ? Outcome.SAME : Outcome.RESTORED;
+    }
+
+    private static Outcome restoreLimits(final FencegateClient client, final Map<LeaseLimit, Long> saved) {
+        if (saved.isEmpty()) {
+            return Outcome.NONE;
+        }
+        final SequencerLimits live = client.limits().now();
+        final Map<LeaseLimit, Long> wanted =
+                LeaseLimit.all(limit -> saved.getOrDefault(limit, live.values().get(limit)));
+        if (live.revision() > 0) {
+            return live.values().equals(wanted) ? Outcome.SAME : Outcome.KEPT;
+        }
+        client.limits().change(new SequencerLimits(live.revision(), wanted));
+        return Outcome.RESTORED;
+    }
+
+    private static Path choose(final Path source) {
+        final Backups backups = new Backups(source);
+        try {
+            final Optional<Path> newest = Files.isDirectory(source) ? backups.newest() : Optional.empty();
+            return backups.isOneBackup()
+                    ? source
+                    : newest.orElseThrow(() -> new CommandException(
+                            ExitCode.USAGE,
+                            "there is no backup: dir=" + source
+                                    + "; name the target of fencegate backup, or one backup in it"));
+        } catch (final IOException failed) {
+            throw unreadable(source, failed);
+        }
+    }
+
+    private static Optional<SequencerRules> read(final Path backup) {
+        try {
+            final List<String> lines = Manifest.read(backup).sequencer();
+            return lines.isEmpty() ? Optional.empty() : Optional.of(SequencerRules.parse(lines));
+        } catch (final IOException failed) {
+            throw unreadable(backup, failed);
+        } catch (final JournalCorruptException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION, damaged.reason() + ": file=" + damaged.file() + "; name an earlier backup");
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.VIOLATION, invalid.getMessage());
+        }
+    }
+
+    private static CommandException unreadable(final Path backup, final IOException failure) {
+        return new CommandException(
+                ExitCode.USAGE, "cannot read the backup: dir=" + backup + " reason=" + Failures.reason(failure));
+    }
+}
