@@ -15,6 +15,7 @@
       - each SnapshotLease, followed by its SnapshotWait records;
       - each SnapshotWatch, then each SnapshotRoute;
       - SnapshotFeatures, each SnapshotClientLabel and each SnapshotSessionLabel;
+      - SnapshotRegistry, each SnapshotJournal followed by its SnapshotProgress, and SnapshotForgotten;
       - SnapshotEnd. An incomplete snapshot is invalid.
       A client or watch that has a named principal is preceded by a SnapshotAccess with that name.
       Each record fits one fragment. Times are milliseconds of log time unless stated otherwise.
@@ -31,6 +32,7 @@
             <type name="length" primitiveType="uint16" maxValue="128"/>
             <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
         </composite>
+        <type name="memberValues" primitiveType="int64" length="5" description="One value for each member of a gateway; a single gateway is member 0"/>
         <type name="limitValues" primitiveType="int64" length="8" description="One value for each LeaseLimit of the wire schema, at the index code - 1"/>
         <type name="leaseVerdictCode" primitiveType="uint8" description="A value of the wire schema's LeaseVerdict"/>
         <type name="leaseEndCode" primitiveType="uint8" description="A value of the wire schema's LeaseEnd"/>
@@ -179,6 +181,19 @@
         <field name="partitionCount" id="5" type="uint16" description="1 to 1,024"/>
         <data name="location" id="6" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
     </sbe:message>
+
+    <sbe:message name="SnapshotProgress" id="29" description="What the servers of a SnapshotJournal have reported, if anything; from feature level 6">
+        <field name="tokenHighest" id="1" type="int64" description="The highest token that the journal, or one that it has replaced, has fenced with"/>
+        <field name="counts" id="2" type="memberValues" description="Of each member's last stamp; 0 if it has not reported"/>
+        <field name="nonces" id="3" type="memberValues" description="Of each member's last stamp"/>
+        <field name="places" id="4" type="memberValues" description="Of each member's last report"/>
+        <field name="positions" id="5" type="memberValues" description="Of each member's last report"/>
+        <field name="seenMs" id="6" type="memberValues" description="The leader's wall-clock time at each member's last report, in milliseconds since 1970-01-01T00:00Z; 0 if it has stopped"/>
+        <field name="partitionIndex" id="7" type="uint16" description="From 0"/>
+        <field name="partitionCount" id="8" type="uint16" description="1 to 1,024"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotForgotten" id="30" description="An entry was removed from the registry; from feature level 6"/>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, if they were ever changed">
         <field name="revision" id="1" type="int64" description="Number of changes"/>

@@ -17,7 +17,7 @@
         ends 4 bytes into the second cache line, and by itself it fits one.
       - A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
       - Template ids: 1-19 client to gateway, 20-39 gateway to client, 40-59 client to sequencer, 60-99 sequencer to client,
-        100-119 between a client and either server.
+        100-119 between a client and either server, 120-139 client to sequencer.
     -->
     <types>
         <composite name="messageHeader" description="Template identifier and length of the message root">
@@ -48,6 +48,7 @@
         <type name="keyActionCode" primitiveType="uint8" description="A value of KeyAction"/>
         <type name="eventKindCode" primitiveType="uint8" description="A value of LeaseEventKind"/>
         <type name="rightsBits" primitiveType="uint8" description="A sum of values of Right"/>
+        <type name="memberValues" primitiveType="int64" length="5" description="One value for each member of a gateway; a single gateway is member 0"/>
         <type name="limitValues" primitiveType="int64" length="8" description="One value for each LeaseLimit, at the index code - 1"/>
 
         <!--
@@ -156,6 +157,13 @@
             <validValue name="TAKEN">10</validValue>
             <validValue name="OVERLAP">11</validValue>
             <validValue name="UNPROVEN">12</validValue>
+            <validValue name="OUTDATED">13</validValue>
+        </enum>
+        <enum name="CheckInKind" encodingType="uint8" description="What a server's check-in asks for">
+            <validValue name="LOOK">1</validValue>
+            <validValue name="FLOOR">2</validValue>
+            <validValue name="REPORT">3</validValue>
+            <validValue name="REPLACE">4</validValue>
         </enum>
         <enum name="Right" encodingType="uint8" description="A right at the sequencer, as its bit in a mask">
             <validValue name="ACQUIRE">1</validValue>
@@ -605,6 +613,29 @@
         <data name="resource" id="3" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
+    <sbe:message name="CheckIn" id="120" description="Compares a server's journal with the registry, and may store its progress; from feature level 6, with version 4 in its header">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client"/>
+        <field name="mac" id="3" type="int64" description="MAC over all following fields by a live key; 0 without a key"/>
+        <field name="journalId" id="4" type="int64" description="The ID that is stored in the journal"/>
+        <field name="floor" id="5" type="int64" description="The highest token floor that an operator has given it; else 0"/>
+        <field name="members" id="6" type="int64" description="A digest of the member addresses; 0 for a single gateway"/>
+        <field name="expectedCount" id="7" type="int64" description="Of the stamp that the registry must have for this member"/>
+        <field name="expectedNonce" id="8" type="int64" description="Of that stamp"/>
+        <field name="nextCount" id="9" type="int64" description="Of the stamp to store"/>
+        <field name="nextNonce" id="10" type="int64" description="Of that stamp"/>
+        <field name="place" id="11" type="int64" description="A digest of the host's boot and the server's directory"/>
+        <field name="position" id="12" type="int64" description="Of the journal's last record"/>
+        <field name="tokenHighest" id="13" type="int64" description="The highest token that the journal has fenced with; else 0"/>
+        <field name="tokenRaise" id="14" type="int64" description="A token that all future ones must be above; else 0"/>
+        <field name="partitionIndex" id="15" type="uint16" description="From 0"/>
+        <field name="partitionCount" id="16" type="uint16" description="1 to 1,024"/>
+        <field name="kind" id="17" type="uint8" description="A value of CheckInKind"/>
+        <field name="member" id="18" type="uint8" description="The server's index, 0 to 4; 0 for a single gateway"/>
+        <field name="stopping" id="19" type="uint8" description="1 if the server has stopped serving, else 0"/>
+        <data name="location" id="20" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
+    </sbe:message>
+
     <!-- sequencer to client -->
 
     <sbe:message name="Granted" id="60" description="The lease was granted">
@@ -790,6 +821,27 @@
             <field name="partitionCount" id="12" type="uint16" description="1 to 1,024"/>
             <data name="location" id="13" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="Standing" id="84" description="The response to a CheckIn: the entry that shares names with its partition, and that entry's progress">
+        <field name="requestId" id="1" type="int64" description="Of the CheckIn"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="token" id="3" type="int64" description="The next token, or for FLOOR one that was issued; 0 if none is left"/>
+        <field name="nowMs" id="4" type="int64" description="The leader's wall-clock time, in milliseconds since 1970-01-01T00:00Z"/>
+        <field name="journalId" id="5" type="int64" description="The ID that is stored in the journal"/>
+        <field name="floor" id="6" type="int64" description="The highest token floor that an operator has given it; else 0"/>
+        <field name="members" id="7" type="int64" description="A digest of the member addresses; 0 for a single gateway"/>
+        <field name="tokenHighest" id="8" type="int64" description="The highest token that the journal, or one that it has replaced, has fenced with"/>
+        <field name="counts" id="9" type="memberValues" description="Of each member's last stamp; 0 if it has not reported"/>
+        <field name="nonces" id="10" type="memberValues" description="Of each member's last stamp"/>
+        <field name="places" id="11" type="memberValues" description="Of each member's last report"/>
+        <field name="positions" id="12" type="memberValues" description="Of each member's last report"/>
+        <field name="seenMs" id="13" type="memberValues" description="The leader's wall-clock time at each member's last report, in milliseconds since 1970-01-01T00:00Z; 0 if it has stopped"/>
+        <field name="partitionIndex" id="14" type="uint16" description="From 0"/>
+        <field name="partitionCount" id="15" type="uint16" description="1 to 1,024; 0 if there is no entry, whose other fields are then 0 too"/>
+        <field name="outcome" id="16" type="uint8" description="A value of RegistryOutcome"/>
+        <field name="forgotten" id="17" type="uint8" description="1 if an entry was removed at feature level 6 or later, else 0"/>
+        <data name="location" id="18" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
     </sbe:message>
 
     <!-- between a client and either server -->

@@ -12,6 +12,7 @@ import io.fencegate.codecs.journal.ResourceTrimmedEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.wire.ChangeJournalsEncoder;
+import io.fencegate.codecs.wire.CheckInEncoder;
 import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.DescribeLastEndEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -36,9 +37,9 @@ public final class SchemaHistory {
     public static final SchemaHistory WIRE = new SchemaHistory(1, WireLimits.PROTOCOL_VERSION);
 
     /**
-     * The sequencer's commands, and with them its log. Version 2 added those for the registry of journals, and version
-     * 3 those for minimum hold times. They share a schema with {@link #WIRE}, whose version stays 1 because a gateway of
-     * the first release refuses any other.
+     * The sequencer's commands, and with them its log. Version 2 added those for the registry of journals, version
+     * 3 those for minimum hold times, and version 4 the check-in. They share a schema with {@link #WIRE}, whose version
+     * stays 1 because a gateway of the first release refuses any other.
      */
     public static final SchemaHistory COMMANDS = new SchemaHistory(
             1,
@@ -46,7 +47,8 @@ public final class SchemaHistory {
             new Change(ChangeJournalsEncoder.TEMPLATE_ID, 2, ABSENT),
             new Change(DescribeJournalsEncoder.TEMPLATE_ID, 2, ABSENT),
             new Change(ReleaseLaterEncoder.TEMPLATE_ID, 3, ABSENT),
-            new Change(DescribeLastEndEncoder.TEMPLATE_ID, 3, ABSENT));
+            new Change(DescribeLastEndEncoder.TEMPLATE_ID, 3, ABSENT),
+            new Change(CheckInEncoder.TEMPLATE_ID, 4, ABSENT));
 
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);

@@ -20,9 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The history of a made-up schema, and that the real ones still describe the released messages. */
 class SchemaHistoryTest {
-    private static final int COMMAND_FIRST = 40;
-    private static final int COMMAND_LAST = 59;
-
     private final SchemaHistory history = new SchemaHistory(
             1,
             4,
@@ -62,8 +59,7 @@ class SchemaHistoryTest {
             final int version = Integer.parseInt(row[1]);
             final int templateId = Integer.parseInt(row[3]);
             final Class<?> codec = Class.forName("io.fencegate.codecs." + row[0] + "." + row[2] + "Decoder");
-            final boolean isCommand =
-                    "wire".equals(row[0]) && templateId >= COMMAND_FIRST && templateId <= COMMAND_LAST;
+            final boolean isCommand = "wire".equals(row[0]) && isCommand(templateId);
             final SchemaHistory schema = isCommand ? SchemaHistory.COMMANDS : schemas.get(row[0]);
             assertTrue(schema.reads(version), line);
             assertEquals(templateId, codec.getField("TEMPLATE_ID").getInt(null), line);
@@ -80,9 +76,13 @@ class SchemaHistoryTest {
                 .matcher(Files.readString(Path.of("src/main/sbe/fencegate-wire.xml")))
                 .results()
                 .map(message -> Integer.parseInt(message.group(1)))
-                .filter(id -> id >= COMMAND_FIRST && id <= COMMAND_LAST && !released.contains(id))
+                .filter(id -> isCommand(id) && !released.contains(id))
                 .forEach(id ->
                         assertEquals(SchemaHistory.ABSENT, SchemaHistory.COMMANDS.blockLength(id, 1, 0), "id=" + id));
+    }
+
+    private static boolean isCommand(final int templateId) {
+        return templateId >= 40 && templateId <= 59 || templateId >= 120 && templateId <= 139;
     }
 
     private List<Integer> lengths(final int templateId) {

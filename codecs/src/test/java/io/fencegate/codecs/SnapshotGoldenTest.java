@@ -16,10 +16,12 @@ import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
+import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotProgressEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
@@ -280,6 +282,24 @@ class SnapshotGoldenTest {
                         .partitionIndex(6)
                         .partitionCount(7)
                         .location("gw")
+                        .encodedLength());
+        final SnapshotProgressEncoder progress = new SnapshotProgressEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .tokenHighest(8)
+                .partitionIndex(9)
+                .partitionCount(10);
+        for (int i = 0; i < SnapshotProgressEncoder.countsLength(); i++) {
+            progress.counts(i, 20 + i)
+                    .nonces(i, 25 + i)
+                    .places(i, 30 + i)
+                    .positions(i, 35 + i)
+                    .seenMs(i, 40 + i);
+        }
+        put("SnapshotProgress", progress.encodedLength());
+        put(
+                "SnapshotForgotten",
+                new SnapshotForgottenEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
                         .encodedLength());
     }
 

@@ -3,9 +3,11 @@ package io.fencegate.client.lease;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -31,7 +33,8 @@ public final class RegistryCalls {
         long revision = 0;
         while (true) {
             final int from = entries.size();
-            final RegistryPage page = call(requestId -> LeaseCommand.describeJournals(clientId, requestId, from));
+            final RegistryPage page = call(requestId -> LeaseCommand.describeJournals(clientId, requestId, from))
+                    .journals();
             if (from > 0 && page.revision() != revision) {
                 entries.clear();
                 continue;
@@ -51,14 +54,29 @@ public final class RegistryCalls {
      * @return the outcome, which may be a refusal
      */
     public RegistryPage change(final JournalChange change) {
-        return call(requestId -> LeaseCommand.changeJournals(clientId, requestId, change));
+        return call(requestId -> LeaseCommand.changeJournals(clientId, requestId, change))
+                .journals();
     }
 
-    private RegistryPage call(final LongFunction<LeaseCommand> command) {
+    /**
+     * Checks in as a server. The verdict is {@code MALFORMED} below feature level 6. A request that needs authentication
+     * gets {@code BAD_SEAL} for a wrong MAC, or from a sequencer without a seal key {@code NOT_ALLOWED} without an
+     * operator's rights.
+     *
+     * @param request the request, which may be repeated after a timeout
+     * @param mac the request's MAC under a live seal key, or 0
+     * @return what the sequencer knows after the request, whose outcome may be a refusal
+     */
+    public Standing checkIn(final CheckIn request, final long mac) {
+        return call(requestId -> LeaseCommand.checkIn(clientId, requestId, request, mac))
+                .standing();
+    }
+
+    private LeaseAnswer call(final LongFunction<LeaseCommand> command) {
         final LeaseAnswer response = calls.call(command);
         if (response.verdict() != null) {
             throw Refusals.of("", 0, response);
         }
-        return response.journals();
+        return response;
     }
 }

@@ -10,6 +10,7 @@ import io.fencegate.codecs.wire.ChangeAccessEncoder;
 import io.fencegate.codecs.wire.ChangeJournalsEncoder;
 import io.fencegate.codecs.wire.ChangeKeyEncoder;
 import io.fencegate.codecs.wire.ChangeLimitsEncoder;
+import io.fencegate.codecs.wire.CheckInEncoder;
 import io.fencegate.codecs.wire.DescribeAccessEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
 import io.fencegate.codecs.wire.DescribeJournalsEncoder;
@@ -26,6 +27,7 @@ import io.fencegate.codecs.wire.RevokeEncoder;
 import io.fencegate.codecs.wire.UnwatchEncoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -83,6 +85,7 @@ public final class CommandPublisher {
             case CHANGE_LIMITS -> changeLimits(command);
             case DESCRIBE_JOURNALS -> describeJournals(command);
             case CHANGE_JOURNALS -> changeJournals(command);
+            case CHECK_IN -> checkIn(command);
         };
     }
 
@@ -282,6 +285,34 @@ public final class CommandPublisher {
                 .partitionIndex(journal.partition().index())
                 .partitionCount(journal.partition().count())
                 .action((short) command.journalChange().action().code())
+                .location(journal.location())
+                .encodedLength();
+    }
+
+    private int checkIn(final LeaseCommand command) {
+        final CheckIn request = command.checkIn();
+        final JournalEntry journal = request.journal();
+        return new CheckInEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(command.clientId())
+                .requestId(command.requestId())
+                .mac(command.mac())
+                .journalId(journal.journalId())
+                .floor(journal.floor())
+                .members(journal.members())
+                .expectedCount(request.expected().count())
+                .expectedNonce(request.expected().nonce())
+                .nextCount(request.next().count())
+                .nextNonce(request.next().nonce())
+                .place(request.place())
+                .position(request.position())
+                .tokenHighest(request.tokenHighest())
+                .tokenRaise(request.tokenRaise())
+                .partitionIndex(journal.partition().index())
+                .partitionCount(journal.partition().count())
+                .kind((short) request.kind().code())
+                .member((short) request.member())
+                .stopping((short) (request.isStopping() ? 1 : 0))
                 .location(journal.location())
                 .encodedLength();
     }

@@ -26,6 +26,7 @@ import io.fencegate.codecs.wire.QueuedDecoder;
 import io.fencegate.codecs.wire.ReleasedDecoder;
 import io.fencegate.codecs.wire.RenewedDecoder;
 import io.fencegate.codecs.wire.RevokedDecoder;
+import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.codecs.wire.UnwatchedDecoder;
 import io.fencegate.codecs.wire.WaitCancelledDecoder;
 import io.fencegate.codecs.wire.WatchDroppedDecoder;
@@ -125,6 +126,7 @@ public final class EgressAdapter {
             case UnwatchedDecoder.TEMPLATE_ID -> watches.onUnwatched(body, blockLength, header.version());
             case AccessDecoder.TEMPLATE_ID -> access.onAccess(body, blockLength, header.version());
             case JournalsDecoder.TEMPLATE_ID -> registry.onJournals(body, blockLength, header.version());
+            case StandingDecoder.TEMPLATE_ID -> registry.onStanding(body, blockLength, header.version());
             default -> {
                 // A response of a later protocol version. Its command is repeated, and times out.
             }

@@ -4,10 +4,15 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.codecs.wire.JournalsDecoder;
+import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Progress;
 import io.fencegate.core.registry.RegistryOutcome;
 import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Report;
+import io.fencegate.core.registry.Stamp;
+import io.fencegate.core.registry.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -15,6 +20,7 @@ import org.agrona.DirectBuffer;
 /** Decodes the responses of the registry of journals, and ignores malformed ones. Used on the client's thread. */
 final class RegistryAdapter {
     private final JournalsDecoder journals = new JournalsDecoder();
+    private final StandingDecoder standing = new StandingDecoder();
     private final LeaseSession session;
     private final NameBounds bounds;
 
@@ -41,6 +47,48 @@ final class RegistryAdapter {
         if (response != null) {
             response.onJournals(new RegistryPage(
                     outcome, journals.revision(), journals.complete() == 1, entries, journals.more() == 1));
+        }
+    }
+
+    void onStanding(final DirectBuffer body, final int blockLength, final int version) {
+        if (blockLength < StandingDecoder.BLOCK_LENGTH || !bounds.hasWholeName(body, blockLength)) {
+            return;
+        }
+        standing.wrap(body, 0, blockLength, version);
+        final Standing read = readStanding();
+        final LeaseAnswer response =
+                read == null ? null : session.due(CommandKind.CHECK_IN, standing.clientId(), standing.requestId());
+        if (response != null) {
+            response.onStanding(read);
+        }
+    }
+
+    /** Returns null if the outcome or the entry is invalid. */
+    private Standing readStanding() {
+        final RegistryOutcome outcome = RegistryOutcome.ofCode(standing.outcome());
+        if (outcome == null) {
+            return null;
+        }
+        final List<Report> reports = new ArrayList<>();
+        for (int member = 0; member < Progress.MEMBERS_MAX; member++) {
+            final Stamp stamp = new Stamp(standing.counts(member), standing.nonces(member));
+            reports.add(
+                    new Report(stamp, standing.places(member), standing.positions(member), standing.seenMs(member)));
+        }
+        try {
+            final JournalEntry known = standing.partitionCount() == 0
+                    ? null
+                    : new JournalEntry(
+                            new Partition(standing.partitionIndex(), standing.partitionCount()),
+                            standing.journalId(),
+                            standing.floor(),
+                            standing.members(),
+                            standing.location());
+            final Progress progress = new Progress(reports, standing.tokenHighest());
+            return new Standing(
+                    outcome, known, progress, standing.token(), standing.nowMs(), standing.forgotten() == 1);
+        } catch (final IllegalArgumentException invalid) {
+            return null;
         }
     }
 

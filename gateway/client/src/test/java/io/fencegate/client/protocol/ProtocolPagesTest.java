@@ -16,6 +16,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.RegistryOutcome;
 import java.io.IOException;
@@ -57,6 +58,7 @@ class ProtocolPagesTest {
         assertRow("LeaseLimit", LeaseLimit.values(), LeaseLimit::code);
         assertRow("RegistryAction", RegistryAction.values(), RegistryAction::code);
         assertRow("RegistryOutcome", RegistryOutcome.values(), RegistryOutcome::code);
+        assertRow("CheckInKind", CheckIn.Kind.values(), CheckIn.Kind::code);
         assertRow("LoginRefusal", LoginRefusal.values(), LoginRefusal::code);
     }
 

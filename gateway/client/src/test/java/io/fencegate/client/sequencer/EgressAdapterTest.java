@@ -30,6 +30,7 @@ import io.fencegate.codecs.wire.LeasesEncoder;
 import io.fencegate.codecs.wire.LimitsEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RevokedEncoder;
+import io.fencegate.codecs.wire.StandingEncoder;
 import io.fencegate.codecs.wire.UnwatchedEncoder;
 import io.fencegate.codecs.wire.WaitCancelledEncoder;
 import io.fencegate.codecs.wire.WatchingEncoder;
@@ -41,9 +42,11 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
+import io.fencegate.core.registry.Standing;
 import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -92,6 +95,9 @@ class EgressAdapterTest {
                         LeaseCommand.changeKey(CLIENT, REQUEST, new KeyChange(SealKey.Action.ADD, 3, 2, 1));
                     case DESCRIBE_LIMITS -> LeaseCommand.describeLimits(CLIENT, REQUEST);
                     case CHANGE_LIMITS -> LeaseCommand.changeLimits(CLIENT, REQUEST, LIMITS);
+                    case CHECK_IN ->
+                        LeaseCommand.checkIn(
+                                CLIENT, REQUEST, CheckIn.look(new JournalEntry(Partition.WHOLE, 1, 0, 0, "")), 0);
                     case DESCRIBE_JOURNALS -> LeaseCommand.describeJournals(CLIENT, REQUEST, 0);
                     case CHANGE_JOURNALS ->
                         LeaseCommand.changeJournals(
@@ -159,6 +165,8 @@ class EgressAdapterTest {
         "WATCH, revision 6",
         "DESCRIBE_JOURNALS, TAKEN [JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]]",
         "CHANGE_JOURNALS, TAKEN [JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]]",
+        "CHECK_IN, OUTDATED JournalEntry[partition=1/2; journalId=3; floor=4; members=5; location=gw]"
+                + " Report[stamp=Stamp[count=9; nonce=10]; place=11; position=12; seenMs=13] 8 6 7 true",
         "UNWATCH, CANCELLED",
         "DESCRIBE_KEYS, LiveKeys[revision=4; fingerprints=[-5; 6]; retirementPosition=7]",
         "CHANGE_KEY, LiveKeys[revision=4; fingerprints=[-5; 6]; retirementPosition=7]",
@@ -187,6 +195,13 @@ class EgressAdapterTest {
                 answer.limits().revision() + " " + answer.limits().values();
             case DESCRIBE_JOURNALS, CHANGE_JOURNALS ->
                 answer.journals().outcome() + " " + answer.journals().journals();
+            case CHECK_IN -> {
+                final Standing standing = answer.standing();
+                yield standing.outcome() + " " + standing.known() + " "
+                        + standing.progress().reports().get(4) + " "
+                        + standing.progress().tokenHighest() + " " + standing.token() + " " + standing.nowMs() + " "
+                        + standing.hasForgotten();
+            }
             default -> answer.verdict().toString();
         };
         assertEquals(told, text.replace(',', ';'));
@@ -374,7 +389,32 @@ class EgressAdapterTest {
             case DESCRIBE_LIMITS, CHANGE_LIMITS -> encodeLimits();
             case DESCRIBE_JOURNALS, CHANGE_JOURNALS -> encodeJournals();
             case DESCRIBE_LAST_END -> encodeLastEnd();
+            case CHECK_IN -> encodeStanding();
         };
+    }
+
+    private int encodeStanding() {
+        return ended(new StandingEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .requestId(REQUEST)
+                .clientId(CLIENT)
+                .token(6)
+                .nowMs(7)
+                .journalId(3)
+                .floor(4)
+                .members(5)
+                .tokenHighest(8)
+                .counts(4, 9)
+                .nonces(4, 10)
+                .places(4, 11)
+                .positions(4, 12)
+                .seenMs(4, 13)
+                .partitionIndex(1)
+                .partitionCount(2)
+                .outcome((short) 13)
+                .forgotten((short) 1)
+                .location("gw")
+                .encodedLength());
     }
 
     private int encodeLastEnd() {

@@ -32,6 +32,9 @@ public final class SealKey {
     /** A key change, which must be signed with the newest key. */
     static final byte DOMAIN_CHANGE = 4;
 
+    /** A check-in, which only a server may send. */
+    static final byte DOMAIN_CHECK_IN = 5;
+
     /** Internal: a reloadable source of a server's keys. */
     @FunctionalInterface
     public interface Source {

@@ -5,8 +5,8 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * Computes and verifies the SipHash-2-4 MACs of grants, proofs and key changes. A client needs it only to sign a key
- * change with {@link #change}. The MAC inputs are:
+ * Computes and verifies the SipHash-2-4 MACs of grants, proofs, key changes and check-ins. A client needs it only to
+ * sign a key change with {@link #change}. The MAC inputs are:
  *
  * <pre>
  *    0        1               9               17                  17 + n
@@ -21,7 +21,8 @@ import org.agrona.DirectBuffer;
  * <p>Several keys can be live during a rotation: the first signs, and all verify. Without a key every seal is 0 and
  * every seal verifies.
  *
- * <p>Not thread-safe, except that any thread may call {@link #rekey}. After construction only that method allocates.
+ * <p>Not thread-safe, except that any thread may call {@link #rekey}. After construction only that method and
+ * those for check-ins allocate.
  */
 public final class Sealer {
     private static final int TOKEN_OFFSET = 1;
@@ -190,6 +191,40 @@ public final class Sealer {
             final long mac, final SealKey.Action action, final long fingerprint, final long revision) {
         final SipHash[] live = macs;
         return live.length > 0 && mac == change(live[0], action, fingerprint, revision);
+    }
+
+    /**
+     * Internal: signs a server's check-in with the first key.
+     *
+     * @param fields the check-in's encoded fields
+     * @return the MAC, or 0 without a key
+     */
+    public long checkIn(final byte[] fields) {
+        final SipHash[] live = macs;
+        return live.length == 0 ? 0 : checkIn(live[0], fields);
+    }
+
+    /**
+     * Internal: verifies a server's check-in.
+     *
+     * @param mac the check-in's MAC
+     * @param fields the check-in's encoded fields
+     * @return true if a live key produced it; false without a key
+     */
+    public boolean verifiesCheckIn(final long mac, final byte[] fields) {
+        for (final SipHash key : macs) {
+            if (mac == checkIn(key, fields)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long checkIn(final SipHash key, final byte[] fields) {
+        final byte[] input = new byte[1 + fields.length];
+        input[0] = SealKey.DOMAIN_CHECK_IN;
+        System.arraycopy(fields, 0, input, 1, fields.length);
+        return key.hash(input, input.length);
     }
 
     private long macWithFirstKey(

@@ -71,7 +71,7 @@ public final class LeaseTable {
      * If none is connected, the first waiter gets the lease.
      *
      * @param limits the table's limits, which may change
-     * @param tokens the source of tokens, which nothing else may draw from
+     * @param tokens the source of tokens
      * @param responses receives the responses
      * @param events receives the events for watches
      * @param isConnected tests a client ID; the result must depend only on the log

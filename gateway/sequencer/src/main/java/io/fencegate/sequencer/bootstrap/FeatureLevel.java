@@ -33,11 +33,14 @@ public final class FeatureLevel {
     /** A holder can release at a later time, and ask when the previous lease ended. */
     public static final int TIMED_RELEASE = 5;
 
+    /** Gateways check in, and the registry stores their progress. */
+    public static final int CHECK_INS = 6;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = TIMED_RELEASE;
+    public static final int SUPPORTED = CHECK_INS;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
-    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4};
 
     /** Greater than every tick timer ID. The IDs of a {@link BootstrapTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

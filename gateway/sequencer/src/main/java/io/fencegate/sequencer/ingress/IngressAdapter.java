@@ -8,6 +8,7 @@ import io.fencegate.codecs.wire.ChangeAccessDecoder;
 import io.fencegate.codecs.wire.ChangeJournalsDecoder;
 import io.fencegate.codecs.wire.ChangeKeyDecoder;
 import io.fencegate.codecs.wire.ChangeLimitsDecoder;
+import io.fencegate.codecs.wire.CheckInDecoder;
 import io.fencegate.codecs.wire.DescribeAccessDecoder;
 import io.fencegate.codecs.wire.DescribeDecoder;
 import io.fencegate.codecs.wire.DescribeJournalsDecoder;
@@ -129,6 +130,7 @@ public final class IngressAdapter {
             case IdentifyDecoder.TEMPLATE_ID -> onIdentify(buffer, offset, end);
             case ChangeJournalsDecoder.TEMPLATE_ID -> onChangeJournals(buffer, offset, end);
             case DescribeJournalsDecoder.TEMPLATE_ID -> onDescribeJournals(buffer, offset, end);
+            case CheckInDecoder.TEMPLATE_ID -> onCheckIn(buffer, offset, end);
             default -> refuse(buffer, offset + WireLimits.HEADER_LENGTH, end);
         }
     }
@@ -383,6 +385,13 @@ public final class IngressAdapter {
         }
     }
 
+    private void onCheckIn(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (checkBlock(buffer, block, CheckInDecoder.BLOCK_LENGTH, end)) {
+            registry.onCheckIn(buffer, block, nameLength(buffer, block + header.blockLength(), end), end);
+        }
+    }
+
     private void onIdentify(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
         if (!checkBlock(buffer, block, IdentifyDecoder.BLOCK_LENGTH, end)) {
@@ -432,12 +441,16 @@ public final class IngressAdapter {
 
     /** Commands of every version start with the client and request IDs, so a newer client can match the refusal. */
     private void refuse(final DirectBuffer buffer, final int block, final int end) {
-        if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && end - block >= SENDER_LENGTH) {
-            handler.onMalformed(
-                    buffer.getLong(block, ByteOrder.LITTLE_ENDIAN),
-                    buffer.getLong(block + Long.BYTES, ByteOrder.LITTLE_ENDIAN));
-        } else {
+        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID || end - block < SENDER_LENGTH) {
             handler.onMalformed(0, 0);
+            return;
+        }
+        final long clientId = buffer.getLong(block, ByteOrder.LITTLE_ENDIAN);
+        final long requestId = buffer.getLong(block + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+        if (header.templateId() == CheckInDecoder.TEMPLATE_ID) {
+            handler.onMalformedCheckIn(clientId, requestId);
+        } else {
+            handler.onMalformed(clientId, requestId);
         }
     }
 

@@ -4,6 +4,7 @@ import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LimitChange;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import org.agrona.DirectBuffer;
@@ -101,6 +102,16 @@ public interface LeaseCommandHandler {
 
     /** Requests a page of the registry, from an index that may be out of range. By default this is refused. */
     default void onDescribeJournals(final long clientId, final long requestId, final int from) {
+        onMalformed(clientId, requestId);
+    }
+
+    /** Applies a server's check-in, whose MAC has not been verified. By default this is refused. */
+    default void onCheckIn(final long clientId, final long requestId, final CheckIn request, final long mac) {
+        onMalformed(clientId, requestId);
+    }
+
+    /** Reports a check-in that is invalid, or that the feature level does not allow yet. */
+    default void onMalformedCheckIn(final long clientId, final long requestId) {
         onMalformed(clientId, requestId);
     }
 }

@@ -14,6 +14,7 @@ import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
@@ -261,6 +262,22 @@ final class CommandProcessor implements LeaseCommandHandler {
         if (isAdmitted(clientId, requestId)) {
             journals.describe(session, clientId, requestId, from, table.access().mayOperate(principal));
         }
+    }
+
+    /** It uses neither the client's entry nor its route, so the client ID needs no owner. */
+    @Override
+    public void onCheckIn(final long clientId, final long requestId, final CheckIn request, final long mac) {
+        if (bootstrap.isBootstrapped()) {
+            journals.checkIn(
+                    session, clientId, requestId, request, mac, table.access().mayOperate(principal));
+        } else {
+            responses.sendRefusal(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);
+        }
+    }
+
+    @Override
+    public void onMalformedCheckIn(final long clientId, final long requestId) {
+        responses.sendRefusal(session, clientId, requestId, LeaseVerdict.MALFORMED);
     }
 
     /** Accepted at every feature level and before bootstrap. It must not change state that an older member also has. */

@@ -2,7 +2,12 @@ package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.grant.Token;
+import io.fencegate.core.lease.command.CheckInMac;
+import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.RegistryPage;
@@ -15,13 +20,25 @@ import io.fencegate.sequencer.egress.RegistryPublisher;
  * <p>Runs on the service thread.
  */
 final class RegistryProcessor {
+    /** Without a seal key a token can be forged, so one check-in must not use up more than half of the terms. */
+    private static final long UNSEALED_TERM_LIMIT = 1L << (Token.TERM_BITS - 1);
+
     private final JournalRegistry registry = new JournalRegistry();
     private final RegistryPublisher egress = new RegistryPublisher();
     private final FeatureLevel features;
     private final TokenSequence tokens;
     private final ResponseRouter responses;
+    private final Sealer sealer;
+    private final LogClock clock;
 
-    RegistryProcessor(final FeatureLevel features, final TokenSequence tokens, final ResponseRouter responses) {
+    RegistryProcessor(
+            final FeatureLevel features,
+            final TokenSequence tokens,
+            final ResponseRouter responses,
+            final Sealer sealer,
+            final LogClock clock) {
+        this.sealer = sealer;
+        this.clock = clock;
         this.features = features;
         this.tokens = tokens;
         this.responses = responses;
@@ -37,13 +54,52 @@ final class RegistryProcessor {
     }
 
     /**
-     * Called when the log enables the registry. Tokens granted so far may have gone to gateways that had no way to
-     * register. That does not apply in the cluster's first term, whose leader has had the registry from the start.
+     * Called when the log raises the feature level. Tokens granted before the registry existed may have gone to gateways
+     * that had no way to register. That does not apply in the cluster's first term, whose leader has had the registry
+     * from the start.
      */
-    void onEnabled(final boolean hasGranted) {
-        if (hasGranted && tokens.leadershipTermId() > 0) {
+    void onLevelRaised(final int levelBefore, final boolean hasGranted) {
+        if (levelBefore < FeatureLevel.JOURNAL_REGISTRY && isEnabled() && hasGranted && tokens.leadershipTermId() > 0) {
             registry.onGap();
         }
+        applyLevel();
+        onNewTerm(hasGranted);
+    }
+
+    /** Tokens of an earlier term may have gone to the gateway of an {@code up} that never registered its journal. */
+    void onNewTerm(final boolean hasGranted) {
+        if (hasCheckIns() && hasGranted && tokens.leadershipTermId() > 0 && registry.revision() == 0) {
+            registry.onGap();
+        }
+    }
+
+    /** Switches the registry to the rules of the current feature level. */
+    void applyLevel() {
+        if (hasCheckIns()) {
+            registry.enableCheckIns();
+        }
+    }
+
+    /** Every server checks in about once a second, so a refusal is not counted among those of lease requests. */
+    void checkIn(
+            final ClientSession session,
+            final long clientId,
+            final long requestId,
+            final CheckIn request,
+            final long mac,
+            final boolean isOperator) {
+        final boolean hasKey = sealer.hasKey();
+        if (request.needsAuthentication() && !(hasKey ? CheckInMac.verifies(sealer, mac, request) : isOperator)) {
+            responses.sendRefusal(
+                    session, clientId, requestId, hasKey ? LeaseVerdict.BAD_SEAL : LeaseVerdict.NOT_ALLOWED);
+            return;
+        }
+        if (request.tokenRaise() > 0 && (hasKey || Token.term(request.tokenRaise()) < UNSEALED_TERM_LIMIT)) {
+            tokens.raiseAbove(request.tokenRaise());
+        }
+        final long token = request.kind() == CheckIn.Kind.FLOOR ? tokens.next() : tokens.peek();
+        responses.onSent(
+                egress.send(session, clientId, requestId, registry.checkIn(request, token, clock.timestampMs())));
     }
 
     void change(
@@ -68,6 +124,10 @@ final class RegistryProcessor {
                 clientId,
                 requestId,
                 isOperator ? registry.page(from, RegistryPublisher.ENTRIES_PER_PAGE_MAX) : null);
+    }
+
+    private boolean hasCheckIns() {
+        return features.level() >= FeatureLevel.CHECK_INS;
     }
 
     /** A raised token floor is what a gateway's fences leave in a sequencer that has lost its state. */

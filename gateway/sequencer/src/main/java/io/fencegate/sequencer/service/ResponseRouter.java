@@ -63,6 +63,12 @@ final class ResponseRouter implements LeaseResponseSink {
     /** Sends a refusal to the given session, regardless of the client's route. */
     void onRefused(final ClientSession session, final long clientId, final long requestId, final LeaseVerdict verdict) {
         counters.onRefused(verdict);
+        sendRefusal(session, clientId, requestId, verdict);
+    }
+
+    /** Sends a refusal without counting it. */
+    void sendRefusal(
+            final ClientSession session, final long clientId, final long requestId, final LeaseVerdict verdict) {
         onSent(egress.onRefused(session, clientId, requestId, verdict, 0, 0, LeaseEnd.UNKNOWN));
     }
 

@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.Holders;
 import io.fencegate.core.lease.LeaseMachineState;
@@ -16,6 +17,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Progress;
 import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.bootstrap.BootstrapTimer;
 import io.fencegate.sequencer.bootstrap.BootstrapTracker;
@@ -100,7 +102,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         watches = new WatchRouter(new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
         final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
-        journals = new RegistryProcessor(features, tokens, responses);
+        journals = new RegistryProcessor(features, tokens, responses, keys.sealer(), clock);
         processor = new CommandProcessor(
                 table,
                 new CommandProcessor.Administration(access, journals),
@@ -141,6 +143,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         tokens.onTerm(leadershipTermId);
         table.onClock(timestamp, clock.advance(leadershipTermId, timestamp));
         watches.onNewTerm();
+        journals.onNewTerm(table.revision() > 0);
         keys.onNewTerm(cluster, timestamp);
         bootstrap.onNewTerm(cluster, timestamp);
         timer.onNewTerm(cluster, timestamp);
@@ -176,10 +179,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (FeatureLevel.isTimer(correlationId)) {
-            final boolean hadRegistry = journals.isEnabled();
+            final int levelBefore = features.level();
             features.onFired(cluster, correlationId);
-            if (journals.isEnabled() && !hadRegistry) {
-                journals.onEnabled(table.revision() > 0);
+            if (features.level() > levelBefore) {
+                journals.onLevelRaised(levelBefore, table.revision() > 0);
             }
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
@@ -239,6 +242,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         bootstrap.restore(restoredBootstrapped, restoredDigest);
         keys.restore(restoredKeys);
         features.raise(restoredFeatureLevel);
+        journals.applyLevel();
     }
 
     @Override
@@ -269,6 +273,16 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public void onJournal(final JournalEntry entry) {
         journals.registry().restore(entry);
+    }
+
+    @Override
+    public void onProgress(final Partition partition, final Progress progress) {
+        journals.registry().restoreProgress(partition, progress);
+    }
+
+    @Override
+    public void onForgotten() {
+        journals.registry().restoreForgotten();
     }
 
     @Override

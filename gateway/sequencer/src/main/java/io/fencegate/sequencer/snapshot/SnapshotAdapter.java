@@ -15,10 +15,12 @@ import io.fencegate.codecs.snapshot.SnapshotEndDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesDecoder;
+import io.fencegate.codecs.snapshot.SnapshotForgottenDecoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalDecoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsDecoder;
+import io.fencegate.codecs.snapshot.SnapshotProgressDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteDecoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelDecoder;
@@ -35,9 +37,13 @@ import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Progress;
+import io.fencegate.core.registry.Report;
+import io.fencegate.core.registry.Stamp;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
@@ -142,6 +148,8 @@ public final class SnapshotAdapter {
             case SnapshotSessionLabelDecoder.TEMPLATE_ID -> onSessionLabel(buffer, block, end);
             case SnapshotRegistryDecoder.TEMPLATE_ID -> onRegistry(buffer, block, end);
             case SnapshotJournalDecoder.TEMPLATE_ID -> onJournal(buffer, block, end);
+            case SnapshotProgressDecoder.TEMPLATE_ID -> onProgress(buffer, block, end);
+            case SnapshotForgottenDecoder.TEMPLATE_ID -> onForgotten(block, end);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, block, end);
             default -> throw new SnapshotException("unknown record in a snapshot: template=" + templateId);
         }
@@ -336,6 +344,25 @@ public final class SnapshotAdapter {
                 journal.floor(),
                 journal.members(),
                 buffer.getStringWithoutLengthUtf8(location, end - location)));
+    }
+
+    private void onProgress(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotProgressDecoder.BLOCK_LENGTH, block, end);
+        final SnapshotProgressDecoder stored =
+                new SnapshotProgressDecoder().wrap(buffer, block, header.blockLength(), header.version());
+        final List<Report> reports = new ArrayList<>();
+        for (int member = 0; member < Progress.MEMBERS_MAX; member++) {
+            final Stamp stamp = new Stamp(stored.counts(member), stored.nonces(member));
+            reports.add(new Report(stamp, stored.places(member), stored.positions(member), stored.seenMs(member)));
+        }
+        handler.onProgress(
+                new Partition(stored.partitionIndex(), stored.partitionCount()),
+                new Progress(reports, stored.tokenHighest()));
+    }
+
+    private void onForgotten(final int block, final int end) {
+        checkBlock(SnapshotForgottenDecoder.BLOCK_LENGTH, block, end);
+        handler.onForgotten();
     }
 
     private void onEnd(final DirectBuffer buffer, final int block, final int end) {

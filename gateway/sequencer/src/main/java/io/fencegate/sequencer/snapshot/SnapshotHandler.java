@@ -1,7 +1,9 @@
 package io.fencegate.sequencer.snapshot;
 
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Progress;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 
 /**
@@ -45,4 +47,10 @@ public interface SnapshotHandler {
 
     /** Receives an entry of the registry. Called only from feature level 4. */
     default void onJournal(final JournalEntry entry) {}
+
+    /** Receives what the servers of an entry have reported. Called only from feature level 6. */
+    default void onProgress(final Partition partition, final Progress progress) {}
+
+    /** Reports that an entry was removed from the registry. Called only from feature level 6. */
+    default void onForgotten() {}
 }

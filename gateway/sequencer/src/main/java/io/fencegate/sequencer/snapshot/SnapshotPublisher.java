@@ -14,10 +14,12 @@ import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
+import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotProgressEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
@@ -30,6 +32,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.lease.LeaseStateVisitor;
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.DecodedCommand;
@@ -37,6 +40,8 @@ import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.JournalRegistry;
+import io.fencegate.core.registry.Progress;
+import io.fencegate.core.registry.Report;
 import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.util.List;
@@ -290,7 +295,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotSessionLabelEncoder.TEMPLATE_ID, sessionLabel.encodedLength());
     }
 
-    /** Writes the registry of journals. */
+    /** Writes the registry of journals. Below feature level 6 it has no progress, and has forgotten nothing. */
     public void registry(final JournalRegistry registry) {
         final SnapshotRegistryEncoder head = new SnapshotRegistryEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -307,6 +312,16 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                     .partitionCount(entry.partition().count())
                     .location(entry.location());
             put(SnapshotJournalEncoder.TEMPLATE_ID, journal.encodedLength());
+            if (!registry.progressOf(entry).equals(Progress.NONE)) {
+                progress(entry.partition(), registry.progressOf(entry));
+            }
+        }
+        if (registry.hasForgotten()) {
+            put(
+                    SnapshotForgottenEncoder.TEMPLATE_ID,
+                    new SnapshotForgottenEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .encodedLength());
         }
     }
 
@@ -324,6 +339,23 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .watches(checksum.records(SnapshotWatchEncoder.TEMPLATE_ID))
                 .crc(checksum.crc());
         sink.onRecord(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + end.encodedLength());
+    }
+
+    private void progress(final Partition partition, final Progress progress) {
+        final SnapshotProgressEncoder encoder = new SnapshotProgressEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .tokenHighest(progress.tokenHighest())
+                .partitionIndex(partition.index())
+                .partitionCount(partition.count());
+        for (int member = 0; member < Progress.MEMBERS_MAX; member++) {
+            final Report report = progress.reports().get(member);
+            encoder.counts(member, report.stamp().count())
+                    .nonces(member, report.stamp().nonce())
+                    .places(member, report.place())
+                    .positions(member, report.position())
+                    .seenMs(member, report.seenMs());
+        }
+        put(SnapshotProgressEncoder.TEMPLATE_ID, encoder.encodedLength());
     }
 
     /** Writes the owner of the next record, unless it is anonymous. */

@@ -23,6 +23,7 @@ import io.fencegate.codecs.wire.QueuedDecoder;
 import io.fencegate.codecs.wire.ReleasedDecoder;
 import io.fencegate.codecs.wire.RenewedDecoder;
 import io.fencegate.codecs.wire.RevokedDecoder;
+import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.codecs.wire.UnwatchedDecoder;
 import io.fencegate.codecs.wire.WaitCancelledDecoder;
 import io.fencegate.codecs.wire.WatchDroppedDecoder;
@@ -377,6 +378,19 @@ final class ServiceRig {
         return text.toString();
     }
 
+    private static String standing(final StandingDecoder d) {
+        final StringBuilder text = new StringBuilder(RegistryOutcome.ofCode(d.outcome()) + " " + d.partitionIndex()
+                + "/" + d.partitionCount() + "=" + d.journalId() + "@" + d.location() + " token=" + d.token() + " now="
+                + d.nowMs() + " highest=" + d.tokenHighest() + " forgotten=" + d.forgotten());
+        for (int i = 0; i < StandingDecoder.countsLength(); i++) {
+            if (d.counts(i) != 0) {
+                text.append(
+                        " " + i + ":" + List.of(d.counts(i), d.nonces(i), d.places(i), d.positions(i), d.seenMs(i)));
+            }
+        }
+        return text.toString();
+    }
+
     /** Both answers have one shape. */
     private static String floor(final DirectBuffer in, final int offset, final MessageHeaderDecoder h) {
         final FloorRaisedDecoder d = new FloorRaisedDecoder();
@@ -417,6 +431,7 @@ final class ServiceRig {
                 yield RegistryOutcome.ofCode(d.outcome()) + " " + journals + " complete=" + d.complete() + " more="
                         + d.more();
             }
+            case StandingDecoder.TEMPLATE_ID -> standing(new StandingDecoder().wrapAndApplyHeader(in, offset, h));
             case LastEndDecoder.TEMPLATE_ID -> {
                 final LastEndDecoder d = new LastEndDecoder().wrapAndApplyHeader(in, offset, h);
                 yield "LastEnd ago=" + d.agoMs() + " exact=" + d.exact();

@@ -39,5 +39,7 @@ public enum CommandKind {
     /** Registers or forgets a journal. */
     CHANGE_JOURNALS,
     /** Returns when the last lease of a resource ended. */
-    DESCRIBE_LAST_END
+    DESCRIBE_LAST_END,
+    /** Compares a server's journal with the registry, and may store its progress. */
+    CHECK_IN
 }

@@ -7,6 +7,7 @@ import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
 import java.util.List;
 
 /**
@@ -43,6 +44,7 @@ public final class LeaseAnswer {
         private LiveKeys keys;
         private SequencerLimits limits;
         private RegistryPage journals;
+        private Standing standing;
         private List<HeldLease> page = List.of();
         private String pageLast;
         private List<AccessRule> rules = List.of();
@@ -158,6 +160,11 @@ public final class LeaseAnswer {
     public void onJournals(final RegistryPage page) {
         complete(null);
         ownDetails().journals = page;
+    }
+
+    public void onStanding(final Standing standing) {
+        complete(null);
+        ownDetails().standing = standing;
     }
 
     /** Stores the confirmation of a watch, with the number of lease events so far. */
@@ -292,6 +299,10 @@ public final class LeaseAnswer {
 
     public RegistryPage journals() {
         return details.journals;
+    }
+
+    public Standing standing() {
+        return details.standing;
     }
 
     /** {@return the listed leases, sorted by name} */

@@ -4,6 +4,7 @@ import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 
 /**
@@ -201,6 +202,15 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
         return command;
     }
 
+    /** Checks in as a server. Below feature level 6 it gets {@code MALFORMED}. */
+    public static LeaseCommand checkIn(
+            final long clientId, final long requestId, final CheckIn request, final long mac) {
+        final LeaseCommand command = new LeaseCommand(CommandKind.CHECK_IN, clientId, requestId, "");
+        command.referredId = mac;
+        command.argument = request;
+        return command;
+    }
+
     public CommandKind kind() {
         return kind;
     }
@@ -282,6 +292,15 @@ public final class LeaseCommand extends WakeupScheduler.Entry {
 
     public JournalChange journalChange() {
         return argument instanceof JournalChange change ? change : null;
+    }
+
+    public CheckIn checkIn() {
+        return argument instanceof CheckIn request ? request : null;
+    }
+
+    /** {@return the MAC of a check-in} */
+    public long mac() {
+        return referredId;
     }
 
     /** {@return the response so far} */

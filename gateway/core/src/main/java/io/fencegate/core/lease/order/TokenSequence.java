@@ -72,6 +72,11 @@ public final class TokenSequence {
         return Token.of(leadershipTermId + termOffset, serial);
     }
 
+    /** Returns what {@link #next} would return, without issuing it. */
+    public long peek() {
+        return isExhausted() ? EXHAUSTED : Token.of(leadershipTermId + termOffset, serial + 1);
+    }
+
     /** Returns whether {@link #next} would return {@link #EXHAUSTED}. */
     public boolean isExhausted() {
         return leadershipTermId == NO_TERM
@@ -82,7 +87,7 @@ public final class TokenSequence {
     /**
      * Raises the term offset by the fewest steps that put all future tokens above a given one. The serial continues.
      *
-     * @param token a valid token, usually from an earlier incarnation of the sequencer
+     * @param token any positive number, usually a token from an earlier incarnation of the sequencer
      * @return {@code FLOOR_RAISED}; or, without any change, {@code FLOOR_KEPT} if the next token is already higher and
      *     {@code TOKENS_EXHAUSTED} if no higher term is left
      */
