@@ -40,8 +40,18 @@ dpkg -r fencegate >/dev/null
 echo "removed, kept: $(echo /etc/fencegate/*) $(echo /usr/lib/fencegate* /usr/bin/fencegate*)"
 dpkg --force-depends -i /tmp/fencegate.deb >/dev/null
 tail -n 1 /etc/fencegate/fencegate.properties
-dpkg -P fencegate >/dev/null 2>&1
-getent passwd fencegate || echo "purged, no user"
+install -o fencegate -g fencegate -m 600 /etc/passwd /var/lib/fencegate/data
+install -o fencegate -g fencegate -m 600 /etc/passwd /etc/fencegate/credentials
+kept() { stat -c '%u:%g %a' /var/lib/fencegate/data /etc/fencegate/seal.key /etc/fencegate/credentials; cat /etc/fencegate/seal.key; id fencegate; }
+before=$(kept)
+dpkg -P fencegate 2>&1 | grep '^fencegate: kept'
+echo "purged, kept: $(echo /etc/fencegate/* /var/lib/fencegate/*)"
+dpkg --force-depends -i /tmp/fencegate.deb 2>&1 | sed -n 's/^fencegate: before you start.*, run: //p' | sh
+tail -n 1 /etc/fencegate/fencegate.properties
+[ "$(kept)" != "$before" ] || echo "installed again, with the same data, key and owner"
+dpkg -P fencegate 2>&1 | sed -n 's/^fencegate: to delete.*, run: //p' >/tmp/delete.sh
+sh /tmp/delete.sh >/dev/null 2>&1
+getent passwd fencegate || echo "deleted, no user"
 find /etc /usr /var -xdev -name '*fencegate*' ! -path '/var/log/*' ! -path '/var/cache/debconf/*'
 INSIDE
 exec chroot "$2/root" sh /tmp/inside.sh

@@ -48,7 +48,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void itIsInstalledRemovedAndPurgedWithoutATrace() throws Exception {
+    void itIsInstalledRemovedAndPurgedWithoutLosingData() throws Exception {
         for (final String tool : List.of("dpkg", "unshare", "chroot", "adduser")) {
             assumeTrue(Tool.exists(tool), "SKIPPED: there is no " + tool + " on this machine");
         }
@@ -82,9 +82,15 @@ class DebianPackageIT {
                         "systemctl try-restart fencegate-sequencer@1.service",
                         "systemctl stop fencegate-sequencer@1.service",
                         "removed, kept: /etc/fencegate/environment /etc/fencegate/fencegate.properties"
-                                + " /etc/fencegate/seal.key /usr/lib/fencegate* /usr/bin/fencegate*",
+                                + " /etc/fencegate/fencegate.properties.saved /etc/fencegate/seal.key /usr/lib/fencegate* /usr/bin/fencegate*",
                         "# mine",
-                        "purged, no user"),
+                        "fencegate: kept the journals and logs in /var/lib/fencegate",
+                        "fencegate: kept the seal key, any credentials and a copy of the settings in /etc/fencegate",
+                        "purged, kept: /etc/fencegate/credentials /etc/fencegate/fencegate.properties.saved"
+                                + " /etc/fencegate/seal.key /var/lib/fencegate/data",
+                        "# mine",
+                        "installed again, with the same data, key and owner",
+                        "deleted, no user"),
                 installed.printed().lines().toList());
     }
 }
