@@ -128,10 +128,8 @@ public final class BackupCommand extends ClientCommand {
         try {
             super.run(RulesRestore.withShortTimeout(settings), dataDirectory);
             return RulesBackup.of(current);
-        } catch (final CommandException failed) {
-            return RulesBackup.failed(failed.getMessage());
         } catch (final RuntimeException failed) {
-            return RulesBackup.failed("cannot start a client: " + failed);
+            return RulesBackup.failed(RulesRestore.reasonOf(failed));
         }
     }
 

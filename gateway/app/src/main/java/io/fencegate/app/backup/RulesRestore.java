@@ -94,6 +94,11 @@ final class RulesRestore {
                 : settings;
     }
 
+    /** Describes a client's failure, which may also be that of its media driver. */
+    static String reasonOf(final RuntimeException failure) {
+        return failure instanceof CommandException ? failure.getMessage() : Failures.describe(failure);
+    }
+
     /** Restores the rules of a backup whose journal has been restored. A failure is only a warning. */
     Result runAfterJournal(final Path backup) {
         try {
@@ -102,9 +107,9 @@ final class RulesRestore {
                 return Result.NONE;
             }
             return restore(saved.get(), withShortTimeout(settings), StoppedSequencer.isIn(settings, directory), false);
-        } catch (final CommandException failed) {
+        } catch (final RuntimeException failed) {
             terminal.printNotice("warning: the sequencer's access rules and limits were not restored: "
-                    + failed.getMessage() + "; if it was rebuilt, run: fencegate restore " + backup + " --rules-only");
+                    + reasonOf(failed) + "; if it was rebuilt, run: fencegate restore " + backup + " --rules-only");
             return new Result(Outcome.FAILED, Outcome.FAILED);
         }
     }
