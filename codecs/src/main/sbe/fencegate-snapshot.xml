@@ -13,6 +13,8 @@
       - if there are access rules, a SnapshotAccess for their revision and then one for each rule;
       - each SnapshotClient, followed by its SnapshotEnded and SnapshotAnswer records;
       - each SnapshotLease, followed by its SnapshotWait records;
+      - SnapshotGrantDelay, if there was one, and a SnapshotLease without holder and token for each queue that waits
+        for its end, followed by its SnapshotWait records;
       - each SnapshotWatch, then each SnapshotRoute;
       - SnapshotFeatures, each SnapshotClientLabel and each SnapshotSessionLabel;
       - SnapshotRegistry, each SnapshotJournal followed by its SnapshotProgress, and SnapshotForgotten;
@@ -194,6 +196,10 @@
     </sbe:message>
 
     <sbe:message name="SnapshotForgotten" id="30" description="An entry was removed from the registry; from feature level 6"/>
+
+    <sbe:message name="SnapshotGrantDelay" id="31" description="Only if the cluster was bootstrapped with a grant delay, which no release below feature level 6 accepts">
+        <field name="endMs" id="1" type="int64" description="When grants start"/>
+    </sbe:message>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, if they were ever changed">
         <field name="revision" id="1" type="int64" description="Number of changes"/>

@@ -654,7 +654,7 @@
         <field name="place" id="3" type="int32" description="Position in the queue, from 1"/>
     </sbe:message>
 
-    <sbe:message name="Denied" id="62" description="Another client holds the lease, and the Acquire does not wait">
+    <sbe:message name="Denied" id="62" description="Another client holds the lease, and the Acquire does not wait; with token and holder 0, grants are withheld for remainingMs">
         <field name="requestId" id="1" type="int64" description="Of the Acquire"/>
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="token" id="3" type="int64" description="Token of the holder"/>
@@ -716,7 +716,7 @@
         <data name="resource" id="7" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Described" id="69" description="The state of a resource's lease">
+    <sbe:message name="Described" id="69" description="The state of a resource's lease; with token 0, remainingMs is the time for which grants are withheld">
         <field name="requestId" id="1" type="int64" description="Of the Describe"/>
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="holder" id="3" type="int64" description="clientId of the holder, 0 if none"/>

@@ -17,6 +17,7 @@ import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
+import io.fencegate.codecs.snapshot.SnapshotGrantDelayEncoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
@@ -256,6 +257,12 @@ class SnapshotGoldenTest {
     }
 
     private void encodeFeatures() {
+        put(
+                "SnapshotGrantDelay",
+                new SnapshotGrantDelayEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .endMs(3)
+                        .encodedLength());
         put(
                 "SnapshotFeatures",
                 new SnapshotFeaturesEncoder()

@@ -21,6 +21,7 @@ import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
@@ -65,6 +66,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     static HostedSequencer leaseTable(
             final SequencerConfig config, final int featureLevel, final StopListener listener) {
         final SequencerCounters counters = new SequencerCounters();
+        counters.onGrantDelayWanted(config.leases().grantDelayMs());
         final CounterMirror mirror =
                 new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
         final SequencerService service =
@@ -175,6 +177,16 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     @Override
     public void onFeatureLevelReported(final int level) {
         featureLevelReported = level;
+    }
+
+    @Override
+    public int bootstrapValue() {
+        return Math.toIntExact(config.leases().grantDelayMs());
+    }
+
+    @Override
+    public void onBootstrapValueOfAll(final int delayMs) {
+        counters.onGrantDelayWanted(Math.min(delayMs, LeaseSettings.GRANT_DELAY_MAX_MS));
     }
 
     @Override

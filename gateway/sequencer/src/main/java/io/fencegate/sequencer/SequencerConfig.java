@@ -197,7 +197,19 @@ public record SequencerConfig(
      * @return the modified copy
      */
     public SequencerConfig withLimits(final LeaseLimits other) {
-        final LeaseSettings otherLeases = new LeaseSettings(other, leases.keyFile());
+        final LeaseSettings otherLeases = new LeaseSettings(other, leases.keyFile(), leases.grantDelayMs());
+        return new SequencerConfig(memberId, members, storage, timings, load, otherLeases, upkeep);
+    }
+
+    /**
+     * Returns a copy with a different grant delay, which only a cluster that starts without a log applies.
+     *
+     * @param delayMs how long a new cluster withholds grants, 0 to 48 hours
+     * @return the modified copy
+     * @throws IllegalArgumentException if the delay is out of range
+     */
+    public SequencerConfig withGrantDelayMs(final long delayMs) {
+        final LeaseSettings otherLeases = new LeaseSettings(leases.limits(), leases.keyFile(), delayMs);
         return new SequencerConfig(memberId, members, storage, timings, load, otherLeases, upkeep);
     }
 

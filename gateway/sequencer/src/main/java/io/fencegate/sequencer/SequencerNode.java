@@ -122,9 +122,14 @@ public final class SequencerNode implements AutoCloseable {
             final SelfRepair repair,
             final StopListener listener) {
         final List<SequencerNode> nodes = new ArrayList<>();
+        // Nodes that start together exchange no statuses before the bootstrap.
+        final long grantDelayMs = configs.stream()
+                .mapToLong(config -> config.leases().grantDelayMs())
+                .max()
+                .orElse(0);
         try (NodeLauncher launcher = open(nodeConfigs)) {
             for (int i = 0; i < configs.size(); i++) {
-                final SequencerConfig config = configs.get(i);
+                final SequencerConfig config = configs.get(i).withGrantDelayMs(grantDelayMs);
                 final SequencerRepairs runs = new SequencerRepairs(
                         nodeConfigs.get(i), () -> services.apply(config), repair, new StopListenerAdapter(listener));
                 nodes.add(new SequencerNode(runs));

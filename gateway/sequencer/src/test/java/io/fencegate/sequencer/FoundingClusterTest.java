@@ -6,16 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.service.StopListener.StopReason;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that are set up otherwise than their cluster, in a real one. */
 class FoundingClusterTest {
@@ -73,6 +79,50 @@ class FoundingClusterTest {
                     client.call(client.commands.acquire(ANN, 1, 60_000, 0, "orders"), 1)
                             .token());
             assertEquals(0, cluster.nodes().get(0).counters().foundingsIgnored());
+        }
+        assertTrue(stops.isEmpty(), stops::toString);
+    }
+
+    @ParameterizedTest(name = "together={0}")
+    @ValueSource(booleans = {true, false})
+    void theGrantDelayOfOneNodeAppliesWhicheverLeads(final boolean isTogether) {
+        final List<SequencerConfig> configs = new ArrayList<>(configs(3));
+        configs.set(2, configs.get(2).withGrantDelayMs(600_000));
+        final List<SequencerNode> nodes = new ArrayList<>();
+        try (SequencerCluster cluster = isTogether ? SequencerCluster.launch(configs, this::onStopped) : null) {
+            if (isTogether) {
+                nodes.addAll(cluster.nodes());
+            } else {
+                configs.forEach(config -> nodes.add(SequencerNode.launch(config, this::onStopped)));
+            }
+            for (final SequencerNode node : nodes) {
+                // Without a client, only the ticks bring it below the delay.
+                final LongSupplier remainingMs = () -> node.counters().grantsWithheldMs();
+                Await.slowlyUntil(
+                        () -> remainingMs.getAsLong() > 0 && remainingMs.getAsLong() < 600_000,
+                        () -> "node=" + node.memberId() + " remainingMs=" + remainingMs.getAsLong() + " stops="
+                                + stops);
+            }
+            assertTrue(stops.isEmpty(), stops::toString);
+        } finally {
+            if (!isTogether) {
+                CloseHelper.closeAll(nodes);
+            }
+        }
+    }
+
+    @Test
+    void aGrantDelayEndsByItselfAndALaterStartIgnoresIt() {
+        final SequencerConfig config = configs(1).get(0);
+        for (final long delayMs : new long[] {500, 600_000}) {
+            try (SequencerCluster cluster =
+                            SequencerCluster.launch(List.of(config.withGrantDelayMs(delayMs)), this::onStopped);
+                    TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
+                assertTrue(cluster.awaitLeader(LEADER_TIMEOUT_MS));
+                final SequencerCounters counters = cluster.nodes().get(0).counters();
+                client.call(client.commands.acquire(ANN, delayMs, 60_000, 60_000, "orders" + delayMs), delayMs);
+                Await.until(() -> counters.waiters() == 0 && counters.leases() == (delayMs == 500 ? 1 : 2));
+            }
         }
         assertTrue(stops.isEmpty(), stops::toString);
     }

@@ -9,6 +9,7 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.proxy.ProxyConfig;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import io.fencegate.storage.Threading;
@@ -325,6 +326,13 @@ public final class Settings {
             "Raft log that a sequencer node keeps for one that is down or lagging; at least 1m. A node that falls"
                     + " further behind copies a snapshot instead. The log since the second-newest snapshot is always kept.");
 
+    public static final Setting<Long> SEQUENCER_GRANT_DELAY = new Setting<>(
+            "sequencer.grant.delay",
+            "0s",
+            Readers.durationMs(0, LeaseSettings.GRANT_DELAY_MAX_MS),
+            "How long a sequencer that starts without a log withholds grants; up to 48h. For a rebuild, set it above the"
+                    + " longest TTL in use. The longest delay of any node applies, and an existing cluster ignores it.");
+
     public static final Setting<List<Integer>> SEQUENCER_CORES = new Setting<>(
             "sequencer.cores",
             "",
@@ -564,6 +572,7 @@ public final class Settings {
                 SEQUENCER_OPERATOR,
                 SEQUENCER_SNAPSHOT_LENGTH,
                 SEQUENCER_LOG_BUDGET,
+                SEQUENCER_GRANT_DELAY,
                 SEQUENCER_CORES,
                 SEQUENCER_IDLE,
                 SEQUENCER_DURABILITY,

@@ -97,6 +97,7 @@ public final class Sequencers {
                             .map(config -> config.withAdmission(admission)
                                     .withStorage(storage(configuration, config))
                                     .withUpkeep(maintenance(configuration))
+                                    .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
                                     .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                                     .withThreads(thread -> threads.named(thread.label())))
                             .toList();
@@ -166,6 +167,7 @@ public final class Sequencers {
                             .withAdmission(admission)
                             .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
                             .withUpkeep(maintenance(configuration))
+                            .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),

@@ -2,6 +2,7 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.request.ClientCommand;
+import io.fencegate.app.request.ClientErrors;
 import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
@@ -11,6 +12,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
+import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.time.Duration;
 import java.util.Set;
@@ -77,7 +79,8 @@ abstract class LeasingCommand extends ClientCommand {
             if (skipsIfHeld() && HELD.contains(refused.verdict())) {
                 return 0;
             }
-            throw refused;
+            final long withheldMs = withheldMs(client, refused);
+            throw withheldMs > 0 ? ClientErrors.withheld(refused, withheldMs) : refused;
         } catch (final NotReachableException failure) {
             if (signals.hasSignal()) {
                 return endedBySignal(signals);
@@ -118,6 +121,20 @@ abstract class LeasingCommand extends ClientCommand {
 
     /** Returns the end of the message "interrupted by a signal before …". */
     abstract String nextStep();
+
+    /** Returns for how long grants are withheld, if that is why a wait has timed out without a holder; else 0. */
+    private long withheldMs(final FencegateClient client, final LeaseRefusedException refused) {
+        if (refused.verdict() != LeaseVerdict.WAIT_TIMED_OUT || refused.currentToken() != 0) {
+            return 0;
+        }
+        try {
+            final LeaseState state = client.describe(name);
+            return state.isHeld() ? 0 : state.remainingMs();
+        } catch (final FencegateException unknown) {
+            // The query needs the right to watch, and only improves the message.
+            return 0;
+        }
+    }
 
     /** Acquires the lease, and shows the queue position while waiting. */
     private Lease acquire(final FencegateClient client, final SignalForwarder signals) {

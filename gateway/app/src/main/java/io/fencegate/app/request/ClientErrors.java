@@ -35,7 +35,7 @@ import java.util.Arrays;
  *
  * <p>Thread-safe.
  */
-final class ClientErrors {
+public final class ClientErrors {
     private static final String VERIFY = "see fencegate audit --verify";
 
     private ClientErrors() {}
@@ -295,7 +295,24 @@ final class ClientErrors {
         return verdict + ": " + meaning;
     }
 
+    /** Returns the error for an acquire that was denied, or has timed out, because all grants are withheld. */
+    public static CommandException withheld(final LeaseRefusedException refused, final long remainingMs) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                refused.verdict()
+                        + ": the sequencer withholds grants until the leases from before its rebuild have ended"
+                        + " (sequencer.grant.delay): resource=" + refused.resource() + " remainingMs=" + remainingMs
+                        + "; try again after that time",
+                new JsonObject()
+                        .put("verdict", refused.verdict().name())
+                        .put("resource", refused.resource())
+                        .put("remainingMs", remainingMs));
+    }
+
     private static CommandException leaseRefused(final LeaseRefusedException refused) {
+        if (refused instanceof DeniedException denied && denied.currentToken() == 0) {
+            return withheld(denied, denied.remainingMs());
+        }
         final JsonObject details =
                 new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
         String meaning = explain(refused.verdict());

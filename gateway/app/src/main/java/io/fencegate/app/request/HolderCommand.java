@@ -84,6 +84,9 @@ abstract class HolderCommand extends ClientCommand {
         try {
             return client.acquire(name, TTL, Duration.ZERO).grant();
         } catch (final DeniedException held) {
+            if (held.currentToken() == 0) {
+                throw ClientErrors.withheld(held, held.remainingMs());
+            }
             throw new CommandException(
                     ExitCode.REFUSED,
                     "DENIED: another client holds the lease: " + held.details()

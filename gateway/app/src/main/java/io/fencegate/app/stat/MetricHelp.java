@@ -85,6 +85,7 @@ final class MetricHelp {
             case "refusals" -> "Refused commands, by verdict.";
             case "limits" -> "Current value of each limit.";
             case "keysRevision" -> "Number of changes to the live seal keys.";
+            case "grantsWithheldMs" -> "Time for which a rebuilt sequencer still withholds grants, in milliseconds.";
             case "featureLevel" -> "Feature level of the cluster.";
             case "snapshotsFailed" -> "Snapshots that this node requested as leader and that failed.";
             case "membersHeard" -> "Cluster members that this node receives messages from, including itself.";

@@ -110,6 +110,7 @@ final class NodeCounters implements CountersFile.Visitor {
             }
             case SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID -> node.put("keysRevision", value);
             case SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID -> node.put("featureLevel", value);
+            case SequencerCountersDescriptor.GRANTS_WITHHELD_TYPE_ID -> node.put("grantsWithheldMs", value);
             case SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID -> {
                 if (value != 0) {
                     keys.add(Math.min(code, keys.size()), String.format("%016x", value));

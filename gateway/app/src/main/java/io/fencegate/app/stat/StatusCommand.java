@@ -95,6 +95,11 @@ public final class StatusCommand implements Callable<Integer> {
                     node.text("sessions")));
         }
         terminal.print(leader(nodes));
+        nodes.stream()
+                .filter(node -> node.number("positionApplied", 0) > 0)
+                .mapToLong(node -> node.number("grantsWithheldMs", 0))
+                .min()
+                .ifPresent(this::printWithheld);
         nodes.forEach(node -> terminal.print("log: node=" + node.name().replace("node", "")
                 + " start=" + node.text("positionLogStart")
                 + " snapshot=" + node.text("positionSnapshot")
@@ -107,6 +112,12 @@ public final class StatusCommand implements Callable<Integer> {
                 .map(node -> "keys: " + node.lines(true).get("keys"))
                 .distinct()
                 .forEach(terminal::print);
+    }
+
+    private void printWithheld(final long remainingMs) {
+        if (remainingMs > 0) {
+            terminal.print("grants: withheld after a rebuild (sequencer.grant.delay): remainingMs=" + remainingMs);
+        }
     }
 
     private static String lag(final ServerStats node) {

@@ -4,7 +4,10 @@ import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.HexFormat;
 
-/** Thrown when another client holds the lease and the caller did not ask to wait. */
+/**
+ * Thrown when another client holds the lease and the caller did not ask to wait. The holder and its token are 0 while a
+ * rebuilt sequencer withholds all grants; {@link #remainingMs} is then the time until it grants leases.
+ */
 public final class DeniedException extends LeaseRefusedException {
     private static final long serialVersionUID = 1L;
 
@@ -42,10 +45,12 @@ public final class DeniedException extends LeaseRefusedException {
             final long remainingMs,
             final HolderIdentity identity) {
         super(
+                holderToken == 0 ? Explanation.GRANTS_WITHHELD : Explanation.of(LeaseVerdict.DENIED),
                 LeaseVerdict.DENIED,
                 resource,
                 holderToken,
-                " holder=" + HexFormat.of().toHexDigits(holder) + " remainingMs=" + remainingMs,
+                (holderToken == 0 ? "" : " holder=" + HexFormat.of().toHexDigits(holder)) + " remainingMs="
+                        + remainingMs,
                 identity);
         this.holder = holder;
         this.remainingMs = remainingMs;

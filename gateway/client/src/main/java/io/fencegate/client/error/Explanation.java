@@ -19,6 +19,10 @@ record Explanation(String problem, String advice) {
             "The offset is above the resource's next offset",
             "Start at nextOffset or below; a deletion restarts the offsets at 0.");
 
+    static final Explanation GRANTS_WITHHELD = new Explanation(
+            "The sequencer withholds grants until the leases from before its rebuild have ended",
+            "Retry after remainingMs, or acquire with a wait.");
+
     String message(final String details) {
         return problem + ": " + details + (advice.isEmpty() ? "" : ". " + advice);
     }

@@ -46,8 +46,18 @@ public class LeaseRefusedException extends FencegateException {
             final long currentToken,
             final String details,
             final HolderIdentity identity) {
+        this(Explanation.of(verdict), verdict, resource, currentToken, details, identity);
+    }
+
+    LeaseRefusedException(
+            final Explanation explanation,
+            final LeaseVerdict verdict,
+            final String resource,
+            final long currentToken,
+            final String details,
+            final HolderIdentity identity) {
         super(
-                Explanation.of(verdict),
+                explanation,
                 "verdict=" + verdict + " resource=" + resource
                         + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + details
                         + HolderText.pairs(identity, " "),

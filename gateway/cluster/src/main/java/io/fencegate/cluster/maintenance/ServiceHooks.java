@@ -19,6 +19,16 @@ public interface ServiceHooks {
         // A service with one level has nothing to enable.
     }
 
+    /** {@return a number from 0 that this member proposes for a new cluster; the highest of all members counts} */
+    default int bootstrapValue() {
+        return 0;
+    }
+
+    /** Reports the highest {@link #bootstrapValue} of any member. It is first called before Raft starts. */
+    default void onBootstrapValueOfAll(final int value) {
+        // A service without such a value has nothing to agree on.
+    }
+
     /** {@return whether every member replaces an outdated directory by itself; if not, the log budget is ignored} */
     default boolean canAllReseed() {
         return true;

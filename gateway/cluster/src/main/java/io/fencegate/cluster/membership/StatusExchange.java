@@ -18,8 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Sends this member's status to the others and receives theirs, on a dedicated stream at each consensus endpoint. A
  * lost message is superseded by the next.
  *
- * <p>The feature level that a member supports travels in the frame's reserved value, because the first release refuses
- * a longer message. That release leaves the value at 0.
+ * <p>The feature level that a member supports travels in the lower half of the frame's reserved value, because the first
+ * release refuses a longer message. That release leaves the value at 0. The upper half has the member's bootstrap value.
  *
  * <p>Not thread-safe.
  */
@@ -42,6 +42,8 @@ public final class StatusExchange implements AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MemberStatusDescriptor.LENGTH]);
     private final FragmentHandler onFragment;
     private final int[] featureLevels;
+    private final int[] bootstrapValues;
+    private boolean isBootstrapped;
     private long refused;
 
     /**
@@ -67,12 +69,14 @@ public final class StatusExchange implements AutoCloseable {
         publications = new ExclusivePublication[endpoints.size()];
         featureLevels = new int[endpoints.size()];
         featureLevels[memberId] = featureLevel;
+        bootstrapValues = new int[endpoints.size()];
         onFragment = (message, offset, length, header) -> {
             final MemberStatus status = MemberStatusDescriptor.decode(message, offset, length, publications.length);
             if (status == null || status.memberId() == memberId) {
                 refused++;
             } else {
                 featureLevels[status.memberId()] = (int) header.reservedValue();
+                bootstrapValues[status.memberId()] = (int) (header.reservedValue() >>> Integer.SIZE);
                 listener.accept(status);
             }
         };
@@ -87,11 +91,12 @@ public final class StatusExchange implements AutoCloseable {
     /** Offers this member's status to every other member, and returns the number of offers that succeeded. */
     public int send(final MemberStatus status) {
         MemberStatusDescriptor.encode(status, buffer);
+        final long reserved = (long) bootstrapValueToSend(status) << Integer.SIZE | featureLevels[memberId];
         int sent = 0;
         for (int i = 0; i < publications.length; i++) {
             if (i != memberId && tryAddPublication(i)) {
                 final long result = publications[i].offer(
-                        buffer, 0, MemberStatusDescriptor.LENGTH, (term, offset, length) -> featureLevels[memberId]);
+                        buffer, 0, MemberStatusDescriptor.LENGTH, (term, offset, length) -> reserved);
                 sent += result > 0 ? 1 : 0;
                 if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
                     CloseHelper.close(publications[i]);
@@ -113,10 +118,36 @@ public final class StatusExchange implements AutoCloseable {
                 FEATURE_LEVEL_INITIAL, Arrays.stream(featureLevels).min().orElseThrow());
     }
 
+    /**
+     * Sets this member's bootstrap value, and returns the highest of all members according to their latest statuses.
+     *
+     * @param isClusterBootstrapped whether the value is no longer needed, so that it must not reach a later cluster
+     */
+    public int exchangeBootstrapValue(final int own, final boolean isClusterBootstrapped) {
+        bootstrapValues[memberId] = own;
+        isBootstrapped = isClusterBootstrapped;
+        return bootstrapValueOfAll();
+    }
+
     @Override
     public void close() {
         CloseHelper.closeAll(publications);
         CloseHelper.close(subscription);
+    }
+
+    /**
+     * A member may join the bootstrap on the word of one that has heard all, so that one passes on the highest value. An
+     * empty member does not, or a mistyped value would outlast the restart that corrects it.
+     */
+    private int bootstrapValueToSend(final MemberStatus status) {
+        if (isBootstrapped) {
+            return 0;
+        }
+        return status.state() == DirectoryState.MEMBER ? bootstrapValueOfAll() : bootstrapValues[memberId];
+    }
+
+    private int bootstrapValueOfAll() {
+        return Arrays.stream(bootstrapValues).max().orElseThrow();
     }
 
     /** Adds a member's publication if it is missing. A host name that does not resolve now may resolve later. */

@@ -37,6 +37,7 @@ final class ActiveLeases {
     private final ExpiryQueue<RequestEntry> waitsByDeadline = new ExpiryQueue<>();
     private final UnsafeBuffer lookupKey = new UnsafeBuffer(new byte[0]);
     private final RecentEnds recentEnds = new RecentEnds();
+    private final WithheldGrants withheld = new WithheldGrants();
     private long waitOrderLast;
     private long handOverWork;
 
@@ -55,11 +56,25 @@ final class ActiveLeases {
         this.responses = responses;
     }
 
-    /** Returns the live lease of a command's resource, or null. An expired lease is ended first. */
+    /** Returns the live lease of a command's resource, or null. An expired lease is ended first, and a withheld one granted. */
     LeaseEntry findLive(final DecodedCommand command, final long logTimeMs) {
         lookupKey.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
         final LeaseEntry lease = leases.find(lookupKey);
-        return lease != null && survivesExpiry(lease, logTimeMs) ? lease : null;
+        final LeaseEntry entry = lease != null ? lease : withheld.findDue(lookupKey, logTimeMs);
+        return entry != null && survivesExpiry(entry, logTimeMs) ? entry : null;
+    }
+
+    /** Returns the queue that a command's resource has while grants are withheld, or null. */
+    LeaseEntry findWithheld(final DecodedCommand command) {
+        lookupKey.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        return withheld.queues().find(lookupKey);
+    }
+
+    /** Responds with {@code DENIED}, without a holder and with the time until grants start. */
+    void respondWithheld(final RequestEntry request, final long logTimeMs) {
+        request.setResponse(LeaseVerdict.DENIED).withDeadline(0, withheld.endMs());
+        cache.onResponded(request);
+        sendResponse(request, logTimeMs);
     }
 
     /** Grants a resource that has no lease. */
@@ -105,9 +120,7 @@ final class ActiveLeases {
             timeOut(wait, logTimeMs);
             return false;
         }
-        final LeaseEntry lease = wait.lease();
-        remove(wait, logTimeMs);
-        respond(wait, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
+        abandon(wait, LeaseVerdict.WAIT_CANCELLED, wait.lease(), logTimeMs);
         return true;
     }
 
@@ -144,6 +157,11 @@ final class ActiveLeases {
                 lease.name());
         lease.holder().leaseEnded(lease.token(), end);
         cache.touch(lease.holder(), logTimeMs);
+        return passOn(lease, logTimeMs);
+    }
+
+    /** Grants a resource without a holder to its next waiter, or else removes it. Returns whether it was granted. */
+    private boolean passOn(final LeaseEntry lease, final long logTimeMs) {
         for (RequestEntry head = lease.queue().first();
                 head != null;
                 head = lease.queue().first()) {
@@ -186,17 +204,20 @@ final class ActiveLeases {
     }
 
     /**
-     * Ends the lease that expired first, or else the wait at the head of its queue if that cannot take it. Returns
-     * false if no lease has expired.
+     * Ends the lease that expired first, or else the wait at the head of its queue if that cannot take it. The end of
+     * the grant delay counts as an expiry for each queue. Returns false if no lease has expired.
      */
     boolean expireOneLease(final long logTimeMs) {
-        final LeaseEntry lease = leasesByDeadline.firstExpired(logTimeMs);
+        final LeaseEntry due = withheld.firstDue(logTimeMs);
+        final LeaseEntry lease = due != null ? due : leasesByDeadline.firstExpired(logTimeMs);
         if (lease == null) {
             return false;
         }
         final RequestEntry head = lease.queue().first();
         if (head == null || !refuseIfIneligible(head, lease, logTimeMs)) {
             endAtDeadline(lease, logTimeMs);
+        } else {
+            removeIfUnused(lease);
         }
         return true;
     }
@@ -270,10 +291,24 @@ final class ActiveLeases {
             final DirectBuffer name = lease.name();
             final long ttlMs = lease.isReleased() ? -lease.ttlMs() : lease.ttlMs();
             visitor.onLease(lease.holder().id(), lease.token(), ttlMs, lease.deadlineMs(), name, 0, name.capacity());
-            for (RequestEntry wait = lease.queue().first(); wait != null; wait = wait.next()) {
-                wait.copyTo(command);
-                visitor.onWait(command, wait.deadlineMs(), wait.order());
-            }
+            visitWaits(lease, command, visitor);
+        }
+        if (withheld.endMs() > 0) {
+            visitor.onGrantsWithheld(withheld.endMs());
+        }
+        final NameTree<LeaseEntry> queues = withheld.queues();
+        for (LeaseEntry queue = queues.first(); queue != null; queue = queues.next(queue)) {
+            visitor.onLease(
+                    0, 0, 0, queue.deadlineMs(), queue.name(), 0, queue.name().capacity());
+            visitWaits(queue, command, visitor);
+        }
+    }
+
+    private static void visitWaits(
+            final LeaseEntry lease, final DecodedCommand command, final LeaseStateVisitor visitor) {
+        for (RequestEntry wait = lease.queue().first(); wait != null; wait = wait.next()) {
+            wait.copyTo(command);
+            visitor.onWait(command, wait.deadlineMs(), wait.order());
         }
     }
 
@@ -284,6 +319,15 @@ final class ActiveLeases {
 
     RecentEnds recentEnds() {
         return recentEnds;
+    }
+
+    WithheldGrants withheld() {
+        return withheld;
+    }
+
+    /** Returns the number of leases, and of the queues that become leases when the grant delay ends. */
+    int resources() {
+        return leases.size() + withheld.queues().size();
     }
 
     int leases() {
@@ -324,6 +368,12 @@ final class ActiveLeases {
     }
 
     private boolean endAtDeadline(final LeaseEntry lease, final long logTimeMs) {
+        if (lease.isWithheld()) {
+            withheld.queues().remove(lease);
+            leases.add(lease);
+            leasesByDeadline.add(lease);
+            return passOn(lease, logTimeMs);
+        }
         return end(lease, lease.isReleased() ? LeaseEnd.RELEASED : LeaseEnd.EXPIRED, logTimeMs);
     }
 
@@ -394,8 +444,24 @@ final class ActiveLeases {
 
     private void timeOut(final RequestEntry wait, final long logTimeMs) {
         final LeaseEntry lease = wait.lease();
+        abandon(wait, LeaseVerdict.WAIT_TIMED_OUT, lease.isExpired(logTimeMs) ? null : lease, logTimeMs);
+    }
+
+    /** Ends a wait without a grant. The response names the holder of {@code reported}, if there is one. */
+    private void abandon(
+            final RequestEntry wait, final LeaseVerdict verdict, final LeaseEntry reported, final long logTimeMs) {
+        final LeaseEntry lease = wait.lease();
         remove(wait, logTimeMs);
-        respond(wait, LeaseVerdict.WAIT_TIMED_OUT, lease.isExpired(logTimeMs) ? null : lease, logTimeMs);
+        respond(wait, verdict, lease.isWithheld() ? null : reported, logTimeMs);
+        removeIfUnused(lease);
+    }
+
+    private void removeIfUnused(final LeaseEntry lease) {
+        if (lease.isWithheld() && lease.queue().size() == 0) {
+            withheld.queues().remove(lease);
+            lease.clear();
+            leasesFree.push(lease);
+        }
     }
 
     private void remove(final RequestEntry wait, final long logTimeMs) {
@@ -433,6 +499,9 @@ final class ActiveLeases {
     private long remainingMs(final RequestEntry request, final long logTimeMs) {
         if (request.isExpired(logTimeMs)) {
             return 0;
+        }
+        if (request.verdict() == LeaseVerdict.DENIED && request.responseToken() == 0) {
+            return withheld.remainingMs(logTimeMs);
         }
         final LeaseEntry lease = leases.find(request.name());
         if (lease == null || lease.token() != request.responseToken()) {

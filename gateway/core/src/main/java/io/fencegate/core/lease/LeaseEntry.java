@@ -7,7 +7,7 @@ import io.fencegate.core.lease.order.PooledName;
 
 /**
  * A lease and its queue of waiters. On a hand-over to a waiter, the same object continues with the new holder and
- * token.
+ * token. While grants are withheld, an entry has only a queue and a deadline.
  *
  * <p>Pooled by {@link ActiveLeases}. Not thread-safe.
  */
@@ -40,6 +40,11 @@ final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.
         this.ttlMs = ttlMs;
         this.deadlineMs = deadlineMs;
         isReleased = false;
+    }
+
+    /** Returns whether no lease has started yet, because grants were withheld when the first waiter came. */
+    boolean isWithheld() {
+        return holder == null;
     }
 
     /** Fixes the deadline, earlier or later than it was. Until then the lease only keeps the resource taken. */

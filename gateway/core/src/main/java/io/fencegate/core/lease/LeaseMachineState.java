@@ -191,6 +191,17 @@ public record LeaseMachineState(LogClock clock, TokenSequence tokens, LeaseTable
                 final DirectBuffer name,
                 final int offset,
                 final int length) {
+            if (leases.withheld().endMs() > 0) {
+                lease = leases.newLease(names.copy(name, offset, length));
+                check(token == 0, "lease after the grant delay", token);
+                check(
+                        leases.find(lease.name()) == null
+                                && leases.withheld().queues().find(lease.name()) == null,
+                        "duplicate queue",
+                        deadlineMs);
+                leases.withheld().add(lease);
+                return;
+            }
             final ClientEntry owner = busyClient(holder);
             lease = leases.newLease(nameOf(owner, name, offset, length));
             check(leases.find(lease.name()) == null, "duplicate lease", token);
@@ -199,6 +210,12 @@ public record LeaseMachineState(LogClock clock, TokenSequence tokens, LeaseTable
                 lease.releaseAt(deadlineMs);
             }
             leases.add(lease);
+        }
+
+        @Override
+        public void onGrantsWithheld(final long endMs) {
+            check(endMs > 0 && leases.withheld().endMs() == 0, "invalid or repeated grant delay", endMs);
+            leases.withheld().until(endMs);
         }
 
         @Override

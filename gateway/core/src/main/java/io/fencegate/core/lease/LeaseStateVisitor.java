@@ -111,6 +111,12 @@ public interface LeaseStateVisitor {
     void onLease(long holder, long token, long ttlMs, long deadlineMs, DirectBuffer name, int offset, int length);
 
     /**
+     * The log time at which grants start, if the cluster was bootstrapped with a grant delay. It follows the leases. Each
+     * later call of {@link #onLease} has no holder and no token, and stands for a queue that waits for that time.
+     */
+    default void onGrantsWithheld(final long endMs) {}
+
+    /**
      * The next wait for the preceding lease.
      *
      * @param acquire the waiting command, from a client that was visited before

@@ -100,6 +100,8 @@ public final class LeaseTable {
      * {@code NOT_ALLOWED} or {@code TOKENS_EXHAUSTED}. A lease granted to a waiter lasts at most
      * {@link LeaseLimits#PUSHED_RUN_MAX_MS} until the holder renews or acquires it.
      *
+     * <p>While grants are {@linkplain #withholdUntil withheld}, every resource counts as held, but by nobody.
+     *
      * @param command uses the name, {@code ttlMs} and {@code waitMs} (0 for no wait)
      */
     public void acquire(final DecodedCommand command, final long logTimeMs) {
@@ -110,7 +112,9 @@ public final class LeaseTable {
         final LeaseEntry lease = leases.findLive(command, logTimeMs);
         final RequestEntry request =
                 cache.addRequest(client, CachedCommandKind.ACQUIRE, command, nameOf(command, lease));
-        if (lease == null && leases.leases() >= limits.current().leases()) {
+        if (lease == null && withheldMs(logTimeMs) > 0) {
+            withhold(request, leases.findWithheld(command), logTimeMs);
+        } else if (lease == null && isFull()) {
             leases.respond(request, LeaseVerdict.TOO_MANY_LEASES, null, logTimeMs);
         } else if (lease == null) {
             leases.grant(request, logTimeMs);
@@ -119,10 +123,8 @@ public final class LeaseTable {
             leases.respond(request, LeaseVerdict.GRANTED, lease, logTimeMs);
         } else if (command.waitMs() == 0) {
             leases.respond(request, LeaseVerdict.DENIED, lease, logTimeMs);
-        } else if (lease.queue().size() >= limits.current().waitersPerResource()) {
-            leases.respond(request, LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE, lease, logTimeMs);
-        } else if (leases.waits() >= limits.current().waiters()) {
-            leases.respond(request, LeaseVerdict.TOO_MANY_WAITERS, lease, logTimeMs);
+        } else if (refusalOfWait(lease) != null) {
+            leases.respond(request, refusalOfWait(lease), lease, logTimeMs);
         } else {
             leases.enqueue(request, lease, logTimeMs);
         }
@@ -253,7 +255,14 @@ public final class LeaseTable {
         }
         final LeaseEntry lease = leases.findLive(command, logTimeMs);
         if (lease == null) {
-            responses.onDescribed(command, 0, 0, 0, 0, 0);
+            final LeaseEntry queue = leases.findWithheld(command);
+            responses.onDescribed(
+                    command,
+                    0,
+                    0,
+                    0,
+                    withheldMs(logTimeMs),
+                    queue == null ? 0 : queue.queue().size());
         } else {
             responses.onDescribed(
                     command,
@@ -279,6 +288,19 @@ public final class LeaseTable {
         }
         leases.findLive(command, logTimeMs);
         return leases.recentEnds().of(command, logTimeMs);
+    }
+
+    /**
+     * Grants no lease before a log time, because the leases of a lost sequencer may last until then. Call it before the
+     * first command. Log time advances only with entries, so the caller must sweep regularly until that time.
+     */
+    public void withholdUntil(final long logTimeMs) {
+        leases.withheld().until(logTimeMs);
+    }
+
+    /** Returns for how much longer grants are withheld, or 0. */
+    public long withheldMs(final long logTimeMs) {
+        return leases.withheld().remainingMs(logTimeMs);
     }
 
     /** Sets the leader's wall-clock time at the current log time. Only {@link #lastEnd} depends on it. */
@@ -447,6 +469,31 @@ public final class LeaseTable {
         leases.repeat(first, logTimeMs);
         cache.touch(known, logTimeMs);
         return null;
+    }
+
+    /** Denies or queues an acquire while grants are withheld. {@code queue} is null if its resource has no waiter. */
+    private void withhold(final RequestEntry request, final LeaseEntry queue, final long logTimeMs) {
+        final LeaseVerdict refusal = queue == null && isFull() ? LeaseVerdict.TOO_MANY_LEASES : refusalOfWait(queue);
+        if (request.waitMs() == 0) {
+            leases.respondWithheld(request, logTimeMs);
+        } else if (refusal != null) {
+            leases.respond(request, refusal, null, logTimeMs);
+        } else {
+            leases.enqueue(
+                    request, queue != null ? queue : leases.withheld().add(leases.newLease(request.name())), logTimeMs);
+        }
+    }
+
+    /** Returns the limit that another wait would exceed, or null. {@code lease} is null if there is no queue yet. */
+    private LeaseVerdict refusalOfWait(final LeaseEntry lease) {
+        if (lease != null && lease.queue().size() >= limits.current().waitersPerResource()) {
+            return LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE;
+        }
+        return leases.waits() >= limits.current().waiters() ? LeaseVerdict.TOO_MANY_WAITERS : null;
+    }
+
+    private boolean isFull() {
+        return leases.resources() >= limits.current().leases();
     }
 
     private boolean sweepOne(final long logTimeMs) {

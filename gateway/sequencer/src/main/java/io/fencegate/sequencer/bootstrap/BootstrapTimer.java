@@ -17,7 +17,7 @@ import io.aeron.cluster.service.Cluster;
 public enum BootstrapTimer {
     /** Carries the upper bits of the first seal key's fingerprint. */
     KEY(0),
-    /** Carries the digest of the bootstrap configuration. Commands are refused until it fires. */
+    /** Carries the digest of the bootstrap configuration plus the grant delay. Commands are refused until it fires. */
     CONFIG(1);
 
     static final int VALUE_BITS = 62;
@@ -38,9 +38,9 @@ public enum BootstrapTimer {
         return (timerId & ~VALUE_MASK) == KEY.idPrefix ? KEY : CONFIG;
     }
 
-    /** Returns the timer ID that carries a 62-bit value. */
+    /** Returns the timer ID that carries a value's lower 62 bits. */
     long id(final long value) {
-        return idPrefix | value;
+        return idPrefix | value & VALUE_MASK;
     }
 
     /** Returns the value that a timer ID carries. */

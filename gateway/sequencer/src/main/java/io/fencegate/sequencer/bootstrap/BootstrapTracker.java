@@ -2,6 +2,7 @@ package io.fencegate.sequencer.bootstrap;
 
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
+import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.SequencerCounters;
 
 /**
@@ -9,18 +10,23 @@ import io.fencegate.sequencer.counters.SequencerCounters;
  * schedules a {@link BootstrapTimer} that carries the digest of its own configuration. Only the leader's timer reaches
  * the log, where every node compares it with its own digest. The first such entry counts, and later ones are ignored.
  *
+ * <p>The timer's value is the digest plus the grant delay. No command can therefore precede the delay, and a release
+ * that does not know it stops as it does for another digest.
+ *
  * <p>Its state comes only from the log. Runs on the service thread.
  */
 public final class BootstrapTracker {
     private final BootstrapConfig config;
     private final SequencerCounters counters;
-    private final long timerId;
+    private final long digest;
+    private long timerId;
     private boolean isBootstrapped;
 
     public BootstrapTracker(final BootstrapConfig config, final SequencerCounters counters) {
         this.config = config;
         this.counters = counters;
-        timerId = BootstrapTimer.CONFIG.id(config.digest());
+        digest = config.digest();
+        timerId = BootstrapTimer.CONFIG.id(digest);
     }
 
     /** Returns whether the log has recorded the bootstrap configuration. */
@@ -30,30 +36,41 @@ public final class BootstrapTracker {
 
     /** Returns the 62-bit digest of this node's configuration, which equals the cluster's after bootstrap. */
     public long digest() {
-        return BootstrapTimer.value(timerId);
+        return digest;
     }
 
-    /** Proposes this node's configuration, unless the cluster is already bootstrapped. */
+    /** Proposes this node's configuration and the members' longest grant delay, unless the cluster is already bootstrapped. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
-        if (!isBootstrapped) {
-            BootstrapTimer.schedule(cluster, timerId, timestamp);
+        if (isBootstrapped) {
+            return;
         }
+        final long proposal = BootstrapTimer.CONFIG.id(digest + counters.grantDelayWantedMs());
+        if (proposal != timerId) {
+            BootstrapTimer.cancel(cluster, timerId);
+            timerId = proposal;
+        }
+        BootstrapTimer.schedule(cluster, timerId, timestamp);
     }
 
     /**
      * Applies a bootstrap timer from the log, which any leader may have scheduled.
      *
+     * @return the grant delay in milliseconds; 0 if there is none, or the timer was ignored
      * @throws IncompatibleNodeException if it bootstraps the cluster with a configuration that differs from this node's
      */
-    public void onFired(final Cluster cluster, final long firedId) {
+    public long onFired(final Cluster cluster, final long firedId) {
         if (isBootstrapped) {
             counters.onFoundingIgnored();
-            return;
+            return 0;
         }
-        checkDigest(BootstrapTimer.value(firedId));
+        final long delayMs = BootstrapTimer.value(firedId - digest);
+        if (delayMs > LeaseSettings.GRANT_DELAY_MAX_MS) {
+            throw mismatchError();
+        }
         markBootstrapped();
         // A later term may have scheduled this node's timer again.
         BootstrapTimer.cancel(cluster, timerId);
+        return delayMs;
     }
 
     /**
@@ -61,9 +78,11 @@ public final class BootstrapTracker {
      *
      * @throws IncompatibleNodeException if the snapshot's bootstrap configuration differs from this node's
      */
-    public void restore(final boolean wasBootstrapped, final long digest) {
+    public void restore(final boolean wasBootstrapped, final long storedDigest) {
         if (wasBootstrapped) {
-            checkDigest(digest);
+            if (storedDigest != digest) {
+                throw mismatchError();
+            }
             markBootstrapped();
         }
     }
@@ -75,12 +94,6 @@ public final class BootstrapTracker {
                 "this node's settings differ from the cluster's bootstrap configuration: " + config
                         + "; use the same settings as the other nodes, or create a new cluster. To change the"
                         + " limits of an existing cluster, use fencegate limits");
-    }
-
-    private void checkDigest(final long digest) {
-        if (digest != digest()) {
-            throw mismatchError();
-        }
     }
 
     private void markBootstrapped() {

@@ -4,12 +4,41 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 
 /**
- * Public API: the initial lease limits and the seal keys of a sequencer node.
+ * Public API: the initial lease limits, the seal keys and the grant delay of a sequencer node.
  *
  * <p>Immutable.
  *
  * @param limits the limits that the cluster is bootstrapped with; keep them identical on every node, even after a
  *     command changes the limits in effect
  * @param keyFile the source of the seal keys; the log determines which are live. Without keys, grants are not sealed
+ * @param grantDelayMs how long a new cluster withholds grants, so that the leases of a lost one end first; 0 to 48
+ *     hours. The longest delay of any node applies. A cluster that exists ignores it
  */
-public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile) {}
+public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile, long grantDelayMs) {
+    /** The longest grant delay, in milliseconds: twice the longest TTL. */
+    public static final long GRANT_DELAY_MAX_MS = 2 * LeaseLimits.TTL_MAX_MS;
+
+    /**
+     * Creates settings.
+     *
+     * @param limits the limits that the cluster is bootstrapped with
+     * @param keyFile the source of the seal keys
+     * @param grantDelayMs how long a new cluster withholds grants
+     * @throws IllegalArgumentException if the delay is out of range
+     */
+    public LeaseSettings {
+        if (grantDelayMs < 0 || grantDelayMs > GRANT_DELAY_MAX_MS) {
+            throw new IllegalArgumentException("the grant delay must be 0 to 48 hours: grantDelayMs=" + grantDelayMs);
+        }
+    }
+
+    /**
+     * Creates settings without a grant delay.
+     *
+     * @param limits the limits that the cluster is bootstrapped with
+     * @param keyFile the source of the seal keys
+     */
+    public LeaseSettings(final LeaseLimits limits, final SealKey.Source keyFile) {
+        this(limits, keyFile, 0);
+    }
+}

@@ -53,6 +53,7 @@ public final class CounterMirror {
         addLimit(SequencerCountersDescriptor.SESSIONS_LIMIT_CODE, "sessions", () -> sessionsMax);
         add(SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID, "keys revision", counters::keysRevision);
         add(SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID, "feature level", counters::featureLevel);
+        add(SequencerCountersDescriptor.GRANTS_WITHHELD_TYPE_ID, "grants withheld ms", counters::grantsWithheldMs);
         final int typeId = SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID;
         mirroredCounters.add(
                 new MirroredCounter(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));

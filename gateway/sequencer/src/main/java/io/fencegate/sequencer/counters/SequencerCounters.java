@@ -26,6 +26,8 @@ public final class SequencerCounters implements LoginCounters {
     private final ServiceProgress progress = new ServiceProgress();
     private final AtomicInteger featureLevel = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
+    private final AtomicLong grantDelayWantedMs = new AtomicLong();
+    private final AtomicLong grantsWithheldMs = new AtomicLong();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong bootstrapped = new AtomicLong();
     private final AtomicLong bootstrapsIgnored = new AtomicLong();
@@ -256,5 +258,25 @@ public final class SequencerCounters implements LoginCounters {
     /** Records the highest feature level that every member supports. Called by the maintenance thread. */
     public void onFeatureLevelOfAll(final int level) {
         featureLevelOfAll.set(level);
+    }
+
+    /** Returns the grant delay that this node proposes if it bootstraps the cluster, in milliseconds. */
+    public long grantDelayWantedMs() {
+        return grantDelayWantedMs.get();
+    }
+
+    /** Records the longest grant delay that any member was given. Called at start-up, and by the maintenance thread. */
+    public void onGrantDelayWanted(final long delayMs) {
+        grantDelayWantedMs.set(delayMs);
+    }
+
+    /** Returns for how many more milliseconds of log time grants are withheld, or 0. */
+    public long grantsWithheldMs() {
+        return grantsWithheldMs.get();
+    }
+
+    /** Records for how much longer grants are withheld. */
+    public void onGrantsWithheld(final long remainingMs) {
+        grantsWithheldMs.lazySet(remainingMs);
     }
 }

@@ -94,6 +94,9 @@ public final class SequencerCountersDescriptor {
     /** The cluster's feature level. */
     public static final int FEATURE_LEVEL_TYPE_ID = 5224;
 
+    /** Milliseconds of log time for which grants are still withheld, or 0. */
+    public static final int GRANTS_WITHHELD_TYPE_ID = 5225;
+
     /** The offset of the member ID in a key. */
     static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
 
@@ -110,7 +113,7 @@ public final class SequencerCountersDescriptor {
 
     /** Returns whether a type ID belongs to a sequencer counter. */
     public static boolean isType(final int typeId) {
-        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= FEATURE_LEVEL_TYPE_ID;
+        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= GRANTS_WITHHELD_TYPE_ID;
     }
 
     /** Returns the member ID in a counter's key. */

@@ -175,7 +175,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         final long logTimeMs = advance(timestamp);
         final BootstrapTimer proposal = BootstrapTimer.of(correlationId);
         if (proposal == BootstrapTimer.CONFIG) {
-            bootstrap.onFired(cluster, correlationId);
+            withholdGrants(bootstrap.onFired(cluster, correlationId), timestamp);
         } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (FeatureLevel.isTimer(correlationId)) {
@@ -296,6 +296,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     public int doBackgroundWork(final long nowNs) {
         counters.onTable(table.leases(), table.waiters(), table.clients(), table.watches(), table.revision());
         counters.onLimits(table.limits().current());
+        counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
         return mirror.poll();
     }
 
@@ -360,9 +361,24 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
                 || routes.sessionOf(clientId) != ClientRoutes.NO_SESSION;
     }
 
+    /** The ticks keep log time running until the delay ends, also without a client. */
+    private void withholdGrants(final long delayMs, final long timestamp) {
+        if (delayMs > 0) {
+            table.withholdUntil(clock.logTimeMs() + delayMs);
+            timer.start(cluster, timestamp);
+            if (isLeader) {
+                notices.accept(
+                        "withholds grants until the leases of an earlier sequencer have ended: delayMs=" + delayMs);
+            }
+        }
+    }
+
     private void keepTicking(final long timestamp) {
         features.propose(cluster, timestamp);
-        if (table.leases() > 0 || table.waiters() > 0 || table.watches() > 0) {
+        if (table.leases() > 0
+                || table.waiters() > 0
+                || table.watches() > 0
+                || table.withheldMs(clock.logTimeMs()) > 0) {
             timer.start(cluster, timestamp);
         }
     }

@@ -3,9 +3,9 @@ package io.fencegate.sequencer.service;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * The lease table's only timer. While any lease, wait or watch exists, it fires once per tick to trigger a check for
- * expiries, or sooner if a tick left work undone. Its IDs only increase and are stored in snapshots. A timer other than
- * the last one scheduled is left over from a leader change, and is ignored.
+ * The lease table's only timer. While any lease, wait or watch exists, or grants are withheld, it fires once per tick
+ * to trigger a check for expiries, or sooner if a tick left work undone. Its IDs only increase and are stored in
+ * snapshots. A timer other than the last one scheduled is left over from a leader change, and is ignored.
  *
  * <p>Its state comes only from the log, and all timestamps are those of log entries. Runs on the service thread.
  */

@@ -16,6 +16,7 @@ import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesDecoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenDecoder;
+import io.fencegate.codecs.snapshot.SnapshotGrantDelayDecoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalDecoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
@@ -140,6 +141,7 @@ public final class SnapshotAdapter {
             case SnapshotEndedDecoder.TEMPLATE_ID -> onEnded(buffer, block, end);
             case SnapshotAnswerDecoder.TEMPLATE_ID -> onResponse(buffer, block, end);
             case SnapshotLeaseDecoder.TEMPLATE_ID -> onLease(buffer, block, end);
+            case SnapshotGrantDelayDecoder.TEMPLATE_ID -> onGrantDelay(buffer, block, end);
             case SnapshotWaitDecoder.TEMPLATE_ID -> onWait(buffer, block, end);
             case SnapshotWatchDecoder.TEMPLATE_ID -> onWatch(buffer, block, end);
             case SnapshotRouteDecoder.TEMPLATE_ID -> onRoute(buffer, block, end);
@@ -281,6 +283,13 @@ public final class SnapshotAdapter {
         lease.wrap(buffer, block, header.blockLength(), header.version());
         state.onLease(
                 lease.holder(), lease.token(), lease.ttlMs(), lease.deadlineMs(), buffer, nameOffset, end - nameOffset);
+    }
+
+    private void onGrantDelay(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotGrantDelayDecoder.BLOCK_LENGTH, block, end);
+        state.onGrantsWithheld(new SnapshotGrantDelayDecoder()
+                .wrap(buffer, block, header.blockLength(), header.version())
+                .endMs());
     }
 
     private void onWait(final DirectBuffer buffer, final int block, final int end) {

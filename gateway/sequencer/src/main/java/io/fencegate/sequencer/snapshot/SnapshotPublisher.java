@@ -15,6 +15,7 @@ import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotForgottenEncoder;
+import io.fencegate.codecs.snapshot.SnapshotGrantDelayEncoder;
 import io.fencegate.codecs.snapshot.SnapshotJournalEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
@@ -246,6 +247,14 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .deadlineMs(deadlineMs)
                 .putResource(name, offset, length);
         put(SnapshotLeaseEncoder.TEMPLATE_ID, lease.encodedLength());
+    }
+
+    @Override
+    public void onGrantsWithheld(final long endMs) {
+        final SnapshotGrantDelayEncoder delay = new SnapshotGrantDelayEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .endMs(endMs);
+        put(SnapshotGrantDelayEncoder.TEMPLATE_ID, delay.encodedLength());
     }
 
     @Override

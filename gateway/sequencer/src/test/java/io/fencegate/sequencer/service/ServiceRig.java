@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.codecs.wire.AccessDecoder;
+import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.codecs.wire.DescribedDecoder;
 import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
@@ -432,6 +433,10 @@ final class ServiceRig {
                         + d.more();
             }
             case StandingDecoder.TEMPLATE_ID -> standing(new StandingDecoder().wrapAndApplyHeader(in, offset, h));
+            case DeniedDecoder.TEMPLATE_ID -> {
+                final DeniedDecoder d = new DeniedDecoder().wrapAndApplyHeader(in, offset, h);
+                yield "Denied holder=" + d.holder() + " token=" + d.token() + " remaining=" + d.remainingMs();
+            }
             case LastEndDecoder.TEMPLATE_ID -> {
                 final LastEndDecoder d = new LastEndDecoder().wrapAndApplyHeader(in, offset, h);
                 yield "LastEnd ago=" + d.agoMs() + " exact=" + d.exact();

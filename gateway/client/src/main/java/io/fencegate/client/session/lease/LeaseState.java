@@ -13,7 +13,8 @@ import java.util.Objects;
  * @param holder the holder's client ID, or 0 if the resource is free
  * @param token the holder's token, or 0 if the resource is free
  * @param ttlMs the lease's TTL in milliseconds
- * @param remainingMs the time left on the lease, in milliseconds of log time
+ * @param remainingMs the time left on the lease, in milliseconds of log time; for a free resource, the time for which a
+ *     rebuilt sequencer still withholds grants, or 0
  * @param waiters the number of waiting clients
  * @param identity the holder's label and principal, if known; {@code equals} ignores it
  */

@@ -1,0 +1,227 @@
+package io.fencegate.sequencer.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
+import io.fencegate.sequencer.charter.LeaseSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** A new cluster that withholds grants. It is bootstrapped at time 1,000 with a delay of 20 s, and has session 1. */
+class GrantDelayTest {
+    private static final long DELAY_MS = 20_000;
+    private static final long END_MS = 1000 + DELAY_MS;
+    private static final long CONFIG_TIMER =
+            Long.MIN_VALUE | 1L << 62 | new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS).digest();
+
+    private final ServiceRig rig = bootstrapped(ServiceRig.LIMITS);
+
+    @Test
+    void anAcquireWithoutAWaitIsDeniedUntilTheLastMillisecond() {
+        rig.acquire(1, 1000, 7, 1, 0);
+        tickUntil(rig, END_MS - 1);
+        rig.acquire(1, END_MS - 1, 7, 1, 0);
+        rig.acquire(1, END_MS - 1, 7, 2, 0);
+        rig.acquire(1, END_MS, 7, 2, 0);
+        rig.acquire(1, END_MS, 7, 3, 0);
+
+        assertEquals(
+                List.of(
+                        "1: Denied holder=0 token=0 remaining=20000",
+                        "1: Denied holder=0 token=0 remaining=1",
+                        "1: Denied holder=0 token=0 remaining=1",
+                        "1: Denied holder=0 token=0 remaining=0",
+                        "1: Granted client=7 request=3 token=1 remaining=1000"),
+                rig.takeSaid());
+    }
+
+    @Test
+    void waitersAreGrantedInOrderAndANewcomerDoesNotOvertakeThem() {
+        for (int i = 0; i < 6; i++) { // More than the sweep before one command grants.
+            rig.acquire(1, 1000, 6, i, 60_000, "a" + i);
+        }
+        rig.acquire(1, 1000, 7, 1, 60_000);
+        rig.acquire(1, 1000, 8, 1, 60_000);
+        tickUntil(rig, END_MS - 1);
+        assertTrue(rig.takeSaid().stream().allMatch(line -> line.contains("Queued")));
+
+        rig.acquire(1, END_MS, 9, 1, 60_000);
+        assertEquals(
+                List.of("1: Granted client=7 request=1 token=5 remaining=1000", "1: Queued client=9 place=2"),
+                rig.takeSaid().subList(4, 6));
+        tickUntil(rig, END_MS + 1000);
+        assertEquals(
+                "1: Granted client=8 request=1 token=8 remaining=1000",
+                rig.takeSaid().get(2));
+    }
+
+    @Test
+    void anEarlierLeaseIsLostAndAQueryShowsTheDelay() {
+        rig.acquire(1, 1000, 8, 1, 60_000);
+        rig.renew(1, 1500, 7, 1, 1);
+        rig.describe(1, 1500, 7, 2);
+        rig.list(1, 1500, 7, 3, "");
+        rig.service.doBackgroundWork(0);
+
+        assertEquals(
+                List.of(
+                        "1: Queued client=8 place=1",
+                        "1: LEASE_LOST client=7 token=0 holder=0 end=UNKNOWN",
+                        "1: Described holder=0 token=0 ttl=0 remaining=19500 waiters=1 name=orders",
+                        "1: Leases [] more=0 last="),
+                rig.takeSaid());
+        assertEquals(19_500, rig.counters.grantsWithheldMs());
+    }
+
+    @Test
+    void aQueueCountsAsALeaseOnlyWhileItHasAWaiter() {
+        final ServiceRig small = bootstrapped(new LeaseLimits(1, 1, 50, 20, 5, 4, 8, 60_000));
+        small.acquire(1, 1000, 7, 1, 500, "a");
+        small.acquire(1, 1000, 8, 1, 500, "a");
+        small.acquire(1, 1000, 8, 2, 500);
+        tickUntil(small, 1500);
+        small.acquire(1, 1500, 8, 3, 500);
+        small.cancelWait(1, 1500, 8, 4, 3);
+        small.acquire(1, 1500, 8, 5, 500, "b");
+
+        assertEquals(
+                List.of(
+                        "Queued",
+                        "TOO_MANY_WAITERS_FOR_RESOURCE",
+                        "TOO_MANY_LEASES",
+                        "WAIT_TIMED_OUT",
+                        "Queued",
+                        "WAIT_CANCELLED",
+                        "WaitCancelled",
+                        "Queued"),
+                small.takeSaid().stream().map(line -> line.split(" ")[1]).toList());
+    }
+
+    @Test
+    void anIdleClusterTicksUntilTheEndAndNoLonger() {
+        tickUntil(rig, END_MS - 1);
+        assertFalse(rig.timers.isEmpty());
+
+        tickUntil(rig, END_MS);
+        rig.service.doBackgroundWork(0);
+        assertEquals(Map.of(), rig.timers);
+        assertEquals(0, rig.counters.grantsWithheldMs());
+    }
+
+    @Test
+    void neitherAnOutageNorAClockJumpEndsIt() {
+        final ServiceRig restarted = restarted(rig);
+        restarted.term(1, 900_000);
+        restarted.acquire(1, 9_000_000, 7, 1, 0);
+
+        assertEquals(List.of("1: Denied holder=0 token=0 remaining=15000"), restarted.takeSaid());
+        assertEquals(1, restarted.timers.size());
+    }
+
+    @Test
+    void theLogDecidesAndNotANodesOwnSetting() {
+        final ServiceRig without = unbootstrapped(ServiceRig.LIMITS, 0);
+        final ServiceRig with = unbootstrapped(ServiceRig.LIMITS, DELAY_MS);
+        without.fire(CONFIG_TIMER + 500, 1000);
+        with.fire(CONFIG_TIMER, 1000);
+        assertEquals(Map.of(), with.timers);
+        with.fire(CONFIG_TIMER + DELAY_MS, 1000);
+        without.acquire(1, 1000, 7, 1, 0);
+        with.acquire(1, 1000, 7, 1, 0);
+
+        assertEquals(List.of("1: Denied holder=0 token=0 remaining=500"), without.takeSaid());
+        assertEquals(List.of("1: Granted client=7 request=1 token=1 remaining=1000"), with.takeSaid());
+    }
+
+    @Test
+    void aLaterTermReplacesTheProposalAndAnotherDigestIsStillRefused() {
+        final ServiceRig node = unbootstrapped(ServiceRig.LIMITS, 0);
+        node.counters.onGrantDelayWanted(DELAY_MS);
+        node.termOnly(1, 2000);
+
+        assertEquals(Set.of(CONFIG_TIMER + DELAY_MS), node.timers.keySet());
+        assertThrows(IncompatibleNodeException.class, () -> node.fire(CONFIG_TIMER - 1, 2000));
+        assertThrows(
+                IncompatibleNodeException.class,
+                () -> node.fire(CONFIG_TIMER + LeaseSettings.GRANT_DELAY_MAX_MS + 1, 2000));
+    }
+
+    @Test
+    void nothingIsGrantedEarlyAndANodeThatRestartsFromSnapshotsRespondsAlike() {
+        for (int seed = 0; seed < 30; seed++) {
+            final SplittableRandom random = new SplittableRandom(seed);
+            final ServiceRig node = bootstrapped(ServiceRig.LIMITS);
+            ServiceRig other = restarted(node);
+            boolean hasGranted = false;
+            long requestId = 0;
+            for (long nowMs = 1000; nowMs < END_MS + 5000; nowMs += random.nextInt(400)) {
+                final Consumer<ServiceRig> step = randomStep(random, nowMs, ++requestId);
+                step.accept(node);
+                step.accept(other);
+                final List<String> said = node.takeSaid();
+                hasGranted |= said.toString().contains("Granted");
+
+                assertEquals(said, other.takeSaid(), "seed=" + seed);
+                assertTrue(!hasGranted || nowMs >= END_MS, "seed=" + seed);
+                other = random.nextInt(5) == 0 ? restarted(other) : other;
+            }
+            assertTrue(hasGranted, "seed=" + seed);
+        }
+    }
+
+    private static Consumer<ServiceRig> randomStep(
+            final SplittableRandom random, final long nowMs, final long requestId) {
+        final long client = 1 + random.nextInt(2);
+        final long earlier = requestId - random.nextInt(6);
+        final long waitMs = random.nextInt(4) * 3000L;
+        final String name = random.nextBoolean() ? "orders" : "r" + random.nextInt(8);
+        return switch (random.nextInt(6)) {
+            case 0 -> node -> node.cancelWait(1, nowMs, client, requestId, earlier);
+            case 1 -> node -> node.acquire(1, nowMs, client, earlier, 6000);
+            case 2 -> node -> node.describe(1, nowMs, client, requestId);
+            case 3 -> node -> node.acquire(1, nowMs, client, requestId, 6000);
+            default -> node -> node.acquire(1, nowMs, client, requestId, waitMs, name);
+        };
+    }
+
+    private static ServiceRig bootstrapped(final LeaseLimits limits) {
+        final ServiceRig node = unbootstrapped(limits, DELAY_MS);
+        node.fire(node.timers.keySet().iterator().next(), 1000);
+        return node;
+    }
+
+    private static ServiceRig unbootstrapped(final LeaseLimits limits, final long delayMs) {
+        final ServiceRig node = new ServiceRig(1, limits).start();
+        node.counters.onGrantDelayWanted(delayMs);
+        node.termOnly(0, 1000);
+        node.open(1, 1000);
+        return node;
+    }
+
+    private static ServiceRig restarted(final ServiceRig node) {
+        final ServiceRig copy = new ServiceRig().startFrom(node.snapshot(), node.logPosition());
+        copy.knows(1);
+        return copy;
+    }
+
+    /** Fires the tick timer at each of its deadlines up to a time. */
+    private static void tickUntil(final ServiceRig node, final long timestamp) {
+        while (!node.timers.isEmpty()) {
+            final long timerId = node.timers.keySet().iterator().next();
+            final long deadlineMs = node.timers.get(timerId);
+            if (deadlineMs > timestamp) {
+                return;
+            }
+            node.fire(timerId, deadlineMs);
+        }
+    }
+}
