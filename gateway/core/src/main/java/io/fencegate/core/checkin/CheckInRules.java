@@ -69,6 +69,21 @@ public final class CheckInRules {
         return new JournalEntry(journal.partition(), journal.journalId(), floor, journal.members(), journal.location());
     }
 
+    /**
+     * Returns whether a journal has nothing to do with the registered one. Earlier releases let several gateways share a
+     * sequencer without being partitions, and all but one of those serve without check-ins.
+     *
+     * @param known the registry's entry, or null
+     */
+    public static boolean isIndependent(final JournalEntry own, final CheckInState state, final JournalEntry known) {
+        return known != null
+                && known.journalId() != own.journalId()
+                && !known.location().equals(own.location())
+                && state.journalId() != own.journalId()
+                && state.intent() != Intent.REPLACE
+                && state.refusal() == null;
+    }
+
     private Decision decide() {
         if (known == null) {
             return isStillRefused() ? new Decision.Refused(earlier) : accept(confirmed, false, false);
@@ -112,7 +127,7 @@ public final class CheckInRules {
         final Stamp reported = reportOf(state.member()).stamp();
         final Stamp ownStamp = reportOf(server.member()).stamp();
         if (state.intent() == Intent.RESEED) {
-            return accept(ownStamp, false, false);
+            return accept(ownStamp, false, !own.isSameCluster(known));
         }
         final boolean isSequencerBehind = reported.count() < confirmed.count();
         if (earlier != null && (isSequencerBehind || !mayLiftRefusal(reported))) {
@@ -144,6 +159,10 @@ public final class CheckInRules {
     private Decision asSuccessor() {
         if (earlier != null && !isAwaitedInit() && earlier.objection() != Objection.IN_USE) {
             return new Decision.Refused(earlier);
+        }
+        if (server.role() == Server.Role.MEMBER && own.isSameCluster(known)) {
+            // Its cluster formed while the sequencer was down. The other members' copies do not name the new floor.
+            return accept(confirmed, true, false);
         }
         final Stamp reported = reportOf(state.member()).stamp();
         final boolean wasCurrent = server.role() == Server.Role.SINGLE

@@ -197,7 +197,10 @@ public final class CheckInSession {
         }
         final Decision.Accepted accepted = (Decision.Accepted) decision;
         final List<Report> reports = standing.progress().reports();
-        final List<Report> displaced = accepted.replaces() ? reports : List.of(reports.get(server.member()));
+        final boolean isPeer = !accepted.replaces()
+                && standing.known() != null
+                && accepted.journal().isSameCluster(standing.known());
+        final List<Report> displaced = isPeer ? List.of(reports.get(server.member())) : reports;
         final SilenceWatch.Finding finding = accepted.needsSilence() && !hasReported
                 ? silence.observe(displaced, server.place(), standing, nowMs)
                 : SilenceWatch.Finding.SILENT;

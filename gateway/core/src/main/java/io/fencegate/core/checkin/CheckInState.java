@@ -30,6 +30,11 @@ public record CheckInState(
         return new CheckInState(0, 0, member, Stamp.NONE, Stamp.NONE, 0, Intent.NONE, null);
     }
 
+    /** Returns the state of a new journal, which may serve only as the registered one. */
+    public static CheckInState created(final JournalEntry journal) {
+        return new CheckInState(journal.journalId(), journal.floor(), 0, Stamp.NONE, Stamp.NONE, 0, Intent.NONE, null);
+    }
+
     /** Returns a copy with another intent. */
     public CheckInState with(final Intent other) {
         return new CheckInState(journalId, floor, member, confirmed, pending, tokenKnown, other, refusal);
@@ -38,6 +43,12 @@ public record CheckInState(
     /** Returns a copy with another refusal, or with none for null. */
     public CheckInState refused(final Refusal other) {
         return new CheckInState(journalId, floor, member, confirmed, pending, tokenKnown, intent, other);
+    }
+
+    /** Returns a copy with what another state has learned from a refusal, or from its end. The stamps stay. */
+    public CheckInState withRefusalOf(final CheckInState other) {
+        final Intent kept = other.refusal != null && intent == Intent.INTACT ? Intent.NONE : intent;
+        return refused(other.refusal).knowing(other.tokenKnown).with(kept);
     }
 
     /** Returns the refusal that applies to a journal with an operator's floor, or null. */

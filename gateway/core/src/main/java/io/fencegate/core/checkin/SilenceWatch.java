@@ -10,9 +10,9 @@ import java.util.List;
  *
  * <p>Deterministic; not thread-safe.
  */
-final class SilenceWatch {
+public final class SilenceWatch {
     /** A server that has not checked in for this long counts as stopped. */
-    static final long SILENCE_MS = 3 * CheckInSession.IDLE_INTERVAL_MS;
+    public static final long SILENCE_MS = 3 * CheckInSession.IDLE_INTERVAL_MS;
 
     /** A killed server's last check-in may arrive late, so one is no sign of life. */
     private static final int CHECK_INS_OF_LIVE = 2;
@@ -25,6 +25,16 @@ final class SilenceWatch {
         SILENT,
         UNDECIDED,
         SERVING
+    }
+
+    SilenceWatch() {}
+
+    /** Returns whether a server at another place has checked in lately, and has not reported that it stopped. */
+    public static boolean isAnotherRecent(final Standing standing, final long place) {
+        return standing.progress().reports().stream()
+                .anyMatch(report -> report.place() != place
+                        && report.seenMs() != 0
+                        && standing.nowMs() - report.seenMs() < SILENCE_MS);
     }
 
     /**

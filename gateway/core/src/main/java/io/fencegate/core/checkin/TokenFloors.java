@@ -32,9 +32,11 @@ public final class TokenFloors {
         final Progress progress = standing.progress();
         final long registered = standing.known() == null ? 0 : standing.known().floor();
         final long highest = Math.max(Math.max(surviving, floorStored), Math.max(registered, progress.tokenHighest()));
-        final boolean knowsNoProgress = !progress.hasReports() && progress.tokenHighest() == 0;
+        // A rebuilt sequencer knows no journal, and may have caught up with the survivor. One that was raised is past
+        // that, so the trial restores of a gateway that never registers do not use up the steps.
+        final boolean mayBeRebuilt = standing.known() == null && Token.term(standing.token()) < STEP;
         // Both have then lost their newest tokens, and nothing says how many.
-        return knowsNoProgress || standing.token() <= surviving ? stepAbove(highest) : highest;
+        return mayBeRebuilt || standing.token() <= surviving ? stepAbove(highest) : highest;
     }
 
     /** Returns the last token before the term that is one step above that of a token. */
