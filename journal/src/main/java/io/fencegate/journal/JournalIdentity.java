@@ -4,10 +4,6 @@ import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
-import io.fencegate.journal.queue.QueueRecordSource;
-import io.fencegate.journal.recovery.FenceLedger;
-import io.fencegate.journal.recovery.FenceState;
-import io.fencegate.journal.recovery.JournalRecovery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,26 +57,13 @@ public record JournalIdentity(long journalId, long floor) {
     }
 
     /**
-     * Recovers a journal in memory to find its highest fence. That takes as long as a start.
+     * Checks whether a single gateway's journal is recognisably a copy. A volume's snapshot is not.
      *
      * @param journal its directory
-     * @return the highest token that has been a fence, or 0
-     * @throws io.fencegate.journal.recovery.JournalCorruptException if the journal is damaged
+     * @return true if it needs a floor to start
      */
-    public static long fenceHighest(final Path journal) {
-        final JournalDirectory directory = new JournalDirectory(journal);
-        try (FenceLedger table = new FenceLedger(new SecureRandom().nextLong());
-                FenceLogFiles files = FenceLogFiles.open(directory);
-                QueueRecordSource records = new QueueRecordSource(directory, files.journalId(), false)) {
-            JournalRecovery.recover(files, records, files.journalId(), files.syncedPosition(), table);
-            final FenceState resource = new FenceState();
-            long highest = 0;
-            for (int handle = 0; handle < table.size(); handle++) {
-                table.read(handle, resource);
-                highest = Math.max(highest, Math.max(resource.token(), resource.reclaimedToken()));
-            }
-            return highest;
-        }
+    public static boolean isCopy(final Path journal) {
+        return !WriterOrigin.of(new JournalDirectory(journal)).isOriginal();
     }
 
     /**
@@ -124,7 +107,7 @@ public record JournalIdentity(long journalId, long floor) {
      */
     public static void requireUsable(final Path journal, final Floor floor) {
         JournalRole.requireSingle(journal);
-        if (!floor.isTold() && !WriterOrigin.of(new JournalDirectory(journal)).isOriginal()) {
+        if (!floor.isTold() && isCopy(journal)) {
             throw new FloorMissingException(journal, "this journal is a copy, and the original may have newer fences");
         }
     }

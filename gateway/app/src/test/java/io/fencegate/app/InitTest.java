@@ -80,7 +80,7 @@ class InitTest {
                 "a",
                 "init --set client.credentials.file=" + root.resolve("alice.login") + PATIENTLY);
 
-        assertPrints(1, ". If the gateway at " + root.resolve("a/journal") + " still runs, do not", "b", "init");
+        assertPrints(1, "location=" + root.resolve("a/journal"), "b", "init");
         assertPrints(1, "TAKEN", "b", "init");
         assertPrints(1, "OVERLAP", "b", "init --set gateway.partition=0/2");
         final Spawned second = start("b", "gateway --floor 0" + PATIENTLY);
@@ -118,7 +118,7 @@ class InitTest {
         assertPrints(0, "registered=true", parent + "/partition0", "init --set gateway.partition=0/2" + PATIENTLY);
         assertPrints(2, "name one", parent, "init");
         assertPrints(1, "OVERLAP", "copy", "init --floor 0" + PATIENTLY);
-        assertPrints(1, "fencegate journal split --partitions 2", "copy", "init" + PATIENTLY);
+        assertPrints(1, "fencegate journal split --partitions 2", "copy", "init --floor 0" + PATIENTLY);
         assertPrints(2, "; set gateway.partition=1/2", parent + "/partition1", "init");
     }
 

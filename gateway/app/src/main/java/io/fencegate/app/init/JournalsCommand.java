@@ -74,7 +74,7 @@ public final class JournalsCommand extends ClientCommand {
             forget(client, all);
             return ExitCode.DONE.code();
         }
-        all.journals().forEach(entry -> print(Refusal.toJson(entry), Refusal.toText(entry)));
+        all.journals().forEach(entry -> print(RefusalText.toJson(entry), RefusalText.toText(entry)));
         if (all.journals().isEmpty()) {
             terminal().printNotice("no journals are registered");
         }
@@ -114,6 +114,6 @@ public final class JournalsCommand extends ClientCommand {
             throw new CommandException(
                     ExitCode.REFUSED, "the partition's journal was replaced meanwhile; list the journals and retry");
         }
-        print(Refusal.toJson(entry).put("forgotten", true), "FORGOTTEN " + Refusal.toText(entry));
+        print(RefusalText.toJson(entry).put("forgotten", true), "FORGOTTEN " + RefusalText.toText(entry));
     }
 }

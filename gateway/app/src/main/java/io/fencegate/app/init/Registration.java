@@ -25,7 +25,7 @@ import org.agrona.IoUtil;
 final class Registration {
     private final Site site;
     private final Registry registry;
-    private final Duration checkWait;
+    private final RegistryCheck check;
     private final Consumer<String> notices;
 
     /** The registry's decision about a new journal. */
@@ -38,15 +38,11 @@ final class Registration {
         COPY
     }
 
-    Registration(final Site site, final Registry registry, final Duration checkWait, final Consumer<String> notices) {
+    Registration(final Site site, final Registry registry, final RegistryCheck check, final Consumer<String> notices) {
         this.site = site;
         this.registry = registry;
-        this.checkWait = checkWait;
+        this.check = check;
         this.notices = notices;
-    }
-
-    boolean hasSequencer() {
-        return !SequencerRegistry.endpointsOf(site.configuration()).isEmpty();
     }
 
     /**
@@ -56,11 +52,8 @@ final class Registration {
      * @throws CommandException REFUSED if the partition has another journal
      */
     boolean adopt(final JournalIdentity identity, final long storedFloor) {
-        if (!hasSequencer()) {
-            return false;
-        }
         final JournalChange change = new JournalChange(RegistryAction.ADOPT, site.entryOf(identity));
-        final RegistryPage response = tryChange(change);
+        final RegistryPage response = check.tryChange(change).orElse(null);
         if (response == null || !response.outcome().isRefusal()) {
             return response != null;
         }
@@ -72,7 +65,10 @@ final class Registration {
                 && storedFloor >= known.floor()) {
             return adopt(new JournalIdentity(identity.journalId(), known.floor()), storedFloor);
         }
-        throw Refusal.of(change, response, site.journal());
+        if (site.stored().exists()) {
+            check.rememberTaken(change.journal(), known);
+        }
+        throw RefusalText.of(site, change, response);
     }
 
     /**
@@ -82,7 +78,7 @@ final class Registration {
      * @throws CommandException if the journal may not be created
      */
     Decision reserve(final Path target, final Floor floor, final Duration wait) {
-        if (!hasSequencer()) {
+        if (!site.hasSequencer()) {
             return withoutSequencer(floor);
         }
         final boolean existed = Files.exists(target);
@@ -92,7 +88,11 @@ final class Registration {
         final JournalChange change = new JournalChange(
                 floor.isTold() ? RegistryAction.DECLARE : RegistryAction.CREATE,
                 site.entryOf(new JournalIdentity(journalId, Math.max(0, floor.token()))));
-        final RegistryPage response = wait == null ? tryChange(change) : registry.change(change, wait);
+        if (change.action() == RegistryAction.CREATE) {
+            // The level that has check-ins also finds out whether gateways have served without an entry.
+            NewFloor.look(registry, change.journal(), wait);
+        }
+        final RegistryPage response = wait == null ? check.tryChange(change).orElse(null) : registry.change(change, wait);
         if (response == null) {
             return Decision.UNREGISTERED;
         }
@@ -105,7 +105,7 @@ final class Registration {
         if (mayCopy(change, response)) {
             return Decision.COPY;
         }
-        throw Refusal.of(change, response, site.journal());
+        throw RefusalText.of(site, change, response);
     }
 
     /** A member without a journal is harmless, because it cannot create one by itself. */
@@ -140,16 +140,5 @@ final class Registration {
                 "there is no journal, and an external issuer keeps no record of journals: dir=" + site.journal()
                         + "; pass --floor 0 once if this gateway is new, or else --floor with a token above all that"
                         + " were issued");
-    }
-
-    private RegistryPage tryChange(final JournalChange change) {
-        try {
-            return registry.change(change, checkWait);
-        } catch (final RuntimeException failed) {
-            // Also if the client's media driver cannot start.
-            notices.accept("going on without the registry, so a second gateway for this partition is not detected: "
-                    + failed.getMessage());
-            return null;
-        }
     }
 }

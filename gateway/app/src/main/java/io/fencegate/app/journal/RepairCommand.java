@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 public final class RepairCommand implements Callable<Integer> {
     private static final String MEMBER_ADVICE = "if the other members are serving, stop this one, delete its directory"
             + " (gateway/nodeI) and start it: it copies the journal from them. Otherwise delete nothing, and see"
-            + " \"Recover from the loss of a majority\" in docs/replication.md";
+            + " \"Recover from the loss of a majority\" in docs/recovery.md";
 
     private final Terminal terminal;
 
@@ -141,7 +141,7 @@ public final class RepairCommand implements Callable<Integer> {
         }
         return finding.loss() == null
                 ? "truncating cannot repair this, because fences may be damaged too:"
-                        + " restore a backup or create a new journal, then start the gateway with --floor"
+                        + " restore a backup, or start without the data with fencegate init --replace"
                 : "the gateway will not start. To discard the records listed above, run this"
                         + " command with --cut-at " + finding.damage().position();
     }

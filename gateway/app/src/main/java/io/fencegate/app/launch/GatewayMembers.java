@@ -19,11 +19,11 @@ import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.GatewayConfig;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -106,7 +106,8 @@ public final class GatewayMembers {
      * Starts the members, and waits until they have joined their cluster.
      *
      * @param keys the seal keys
-     * @param floor the token floor, if member 0 has to create the journal
+     * @param given the operator's token floor
+     * @param checks of the members' directories
      * @param placement places the members' threads
      * @return the gateway channel for clients
      * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
@@ -114,18 +115,14 @@ public final class GatewayMembers {
      */
     public String launch(
             final Optional<SealKeyFile> keys,
-            final Floor floor,
+            final Floor given,
+            final ServerChecks checks,
             final UnaryOperator<MemberConfig> placement,
             final Components components) {
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         source.read();
-        final Path firstJournal = MemberConfig.journalOf(GatewayDirectory.member(directory, 0));
-        if (floor.token() > 0 && (!ids.contains(0) || Files.exists(firstJournal))) {
-            terminal.printNotice(
-                    "--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
-                            + " to raise the floor of an existing journal, see: fencegate journal import --help");
-        }
+        final Floor floor = checks.beforeStart(configuration, directory, ids, given);
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.require(
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
@@ -146,6 +143,8 @@ public final class GatewayMembers {
             awaitLeader(members, components);
         }
         for (final GatewayMember member : members) {
+            checks.onStarted(
+                    configuration, directory, OptionalInt.of(member.memberId()), member::position, member::fenceHighest);
             terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count()
                     + " leader=" + member.isLeader() + " position=" + member.position());
         }

@@ -53,8 +53,8 @@ public final class Gateways {
 
     private static final String FLOOR_ADVICE = "; if the journal's volume is not mounted, mount it."
             + " If this gateway is new, run fencegate init. If nothing was written since the copy was taken, start it once"
-            + " with --floor 0. Otherwise start it once with --floor TOKEN, using a newly issued token"
-            + " (fencegate acquire ANY-NAME --ttl 1s --json), which is higher than all earlier ones";
+            + " with --floor 0. Otherwise run fencegate init or fencegate up once with --replace, which gets a new"
+            + " token floor; with external tokens, pass --floor TOKEN instead";
 
     private Gateways() {}
 
@@ -207,7 +207,7 @@ public final class Gateways {
         final FileSystemKind kind = FileSystemKind.below(journal);
         if (!kind.hasLastingInodes()) {
             terminal.printNotice("the gateway cannot detect a restored journal on this file system: dir=" + journal
-                    + " type=" + kind + "; after a restore, start it once with --floor");
+                    + " type=" + kind + "; only its check-in with the sequencer does");
         }
     }
 

@@ -11,6 +11,7 @@ import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
+import io.fencegate.storage.Gateway;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 
@@ -53,12 +55,14 @@ public final class LocalGateways {
      * starts.
      *
      * @param floor the operator's token floor, for every partition
+     * @param replaces whether a lost partition starts without its data
      * @param components releases the reserved ports, and closes the gateways
      */
     public LocalGateways(
             final Configuration configuration,
             final Path directory,
             final Floor floor,
+            final boolean replaces,
             final Terminal terminal,
             final Components components) {
         this.components = components;
@@ -80,13 +84,16 @@ public final class LocalGateways {
         for (int index = 0; index < count; index++) {
             final Path own = PartitionDirectories.of(directory, index);
             // Each partition is validated on its own, so a lost directory would otherwise look like a new one.
-            if (!isNew && Files.notExists(own) && !floor.isTold()) {
+            if (!isNew && Files.notExists(own) && !floor.isTold() && !replaces) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         "a partition's directory is missing, and with it its fences: dir=" + own
-                                + "; restore it, or start once with --floor TOKEN, using a token above all earlier ones");
+                                + "; restore it, or start once with --replace to go on without its data");
             }
-            planned.add(plan(configurationOf(configuration, new Partition(index, count)), own, floor));
+            final Configuration settings = configurationOf(configuration, new Partition(index, count));
+            final boolean isLost = !isNew && Files.notExists(own);
+            final Planned gateway = plan(settings, own, floor);
+            planned.add(isLost ? new Planned(settings, own, gateway.members(), floor) : gateway);
         }
     }
 
@@ -95,18 +102,20 @@ public final class LocalGateways {
      *
      * @param aeronDirectory the directory of the shared media driver
      * @param keys the seal keys; empty if tokens are external
+     * @param checks of each gateway's directory
      * @param placement places the threads of gateway members
      */
     public String launch(
             final String aeronDirectory,
             final Optional<SealKeyFile> keys,
+            final ServerChecks checks,
             final UnaryOperator<MemberConfig> placement) {
         final StringJoiner channels = new StringJoiner(";");
         for (final Planned gateway : planned) {
             if (gateway.members() == null) {
-                channels.add(launchSingle(gateway, aeronDirectory, keys));
+                channels.add(launchSingle(gateway, aeronDirectory, keys, checks));
             } else {
-                channels.add(gateway.members().launch(keys, gateway.floor(), placement, components));
+                channels.add(gateway.members().launch(keys, gateway.floor(), checks, placement, components));
                 GatewayDirectory.mark(gateway.directory(), gateway.members().count());
             }
             DataDirectory.markJournal(gateway.directory());
@@ -116,18 +125,18 @@ public final class LocalGateways {
     }
 
     /** A media driver serves one gateway, so a partition gets its own and is reached over UDP. */
-    private String launchSingle(final Planned gateway, final String sharedDriver, final Optional<SealKeyFile> keys) {
+    private String launchSingle(final Planned gateway, final String sharedDriver, final Optional<SealKeyFile> keys, final ServerChecks checks) {
         final Configuration configuration = gateway.configuration();
         final boolean isOnly = planned.size() == 1;
         final String driver = isOnly
                 ? sharedDriver
                 : Drivers.launch(configuration, gateway.directory(), components).aeronDirectoryName();
-        Gateways.report(
-                Gateways.launch(
-                        configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, components),
-                configuration,
-                keys.isPresent(),
-                terminal);
+        final Floor floor = checks.beforeStart(configuration, gateway.directory(), List.of(), gateway.floor());
+        final Gateway launched =
+                Gateways.launch(configuration, gateway.directory(), driver, keys, floor, terminal, components);
+        checks.onStarted(
+                configuration, gateway.directory(), OptionalInt.empty(), launched::position, launched::fenceHighest);
+        Gateways.report(launched, configuration, keys.isPresent(), terminal);
         return isOnly
                 ? Gateways.CHANNEL
                 : "aeron:udp?endpoint=" + configuration.text(Settings.GATEWAY_UDP_REQUESTS) + "|control="

@@ -8,6 +8,7 @@ import io.fencegate.client.login.SecretFile;
 import io.fencegate.core.grant.SealKey;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -37,6 +38,11 @@ public final class SealKeyFile {
     public SealKeyFile(final Path path) {
         this.path = path;
         file = new ReloadedFile(path, SealKeyFile::read);
+    }
+
+    /** Returns whether the file exists. */
+    public boolean exists() {
+        return Files.exists(path);
     }
 
     /** Returns the file that {@code seal.key.file} names, if it is set. */

@@ -10,7 +10,7 @@ final class CheckWaitOption {
             names = "--check-wait",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "How long to wait for the sequencer's check for a second gateway, before going on without it."
+            description = "How long to wait for the sequencer's check for a rollback or a second gateway, before going on without it."
                     + " Default: 5s.")
     private String text;
 

@@ -1,5 +1,7 @@
 package io.fencegate.app.server;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -12,10 +14,19 @@ final class FloorOption {
             names = "--floor",
             paramLabel = "TOKEN",
             description = "Token floor: refuse all tokens below TOKEN, for every resource."
-                    + " Required once after the journal was lost or restored from a backup;"
-                    + " use a newly issued token. Use 0 for a new gateway."
-                    + " The floor is stored and never decreases.")
+                    + " Use 0 for a new gateway, or for a copy of a journal that has not been used since."
+                    + " With external tokens, pass a new one after the journal was lost or restored;"
+                    + " otherwise --replace gets the floor. It is stored and never decreases.")
     private String token;
+
+    /** Like {@link #floor(Configuration)}, for a command that has {@code --replace}. */
+    Floor floor(final Configuration configuration, final boolean replaces) {
+        final Floor floor = floor(configuration);
+        if (replaces && floor.equals(Floor.NONE)) {
+            throw new CommandException(ExitCode.USAGE, "--replace needs a floor above 0; leave out --floor to get one");
+        }
+        return floor;
+    }
 
     /** Returns the token floor, or {@link Floor#UNTOLD} if the option was not given. */
     Floor floor(final Configuration configuration) {

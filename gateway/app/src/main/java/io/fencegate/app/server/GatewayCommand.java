@@ -7,8 +7,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.cores.Pinning;
-import io.fencegate.app.init.Preparation;
-import io.fencegate.app.init.Site;
+import io.fencegate.app.init.StartChecks;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.DriverFiles;
 import io.fencegate.app.launch.Drivers;
@@ -20,7 +19,9 @@ import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.ServerEndpoints;
 import io.fencegate.journal.Floor;
+import io.fencegate.storage.Gateway;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Option;
             "  $ fencegate gateway --node 1 --dir /var/lib/fencegate --config gateway.properties",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
-                    + " shared memory, directory in use, or the partition has another journal; 4 the journal is damaged;"
+                    + " shared memory, directory in use, the journal was rolled back, or the partition has another one; 4 the journal is damaged;"
                     + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
                     + " deleted, or a member was paused too long."
         })
@@ -85,11 +86,14 @@ public final class GatewayCommand extends ServerCommand {
                     terminal(),
                     index);
             final Optional<Pinning> pinning = Pinning.ofMember(configuration, index);
+            final StartChecks checks = checks(configuration, components);
             final String channel = member.launch(
                     SealKeyFile.configured(configuration),
-                    floorOf(new Site(configuration, directory, OptionalInt.of(index))),
+                    floor.floor(configuration),
+                    checks,
                     Pinning.placement(pinning),
                     components);
+            checks.startReports();
             pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
             return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         }
@@ -104,18 +108,13 @@ public final class GatewayCommand extends ServerCommand {
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
-        Gateways.report(
-                Gateways.launch(
-                        configuration,
-                        directory,
-                        aeronDirectory,
-                        keys,
-                        floorOf(new Site(configuration, directory, OptionalInt.empty())),
-                        terminal(),
-                        components),
-                configuration,
-                keys.isPresent(),
-                terminal());
+        final StartChecks checks = checks(configuration, components);
+        final Floor checked = checks.beforeStart(configuration, directory, List.of(), floor.floor(configuration));
+        final Gateway gateway =
+                Gateways.launch(configuration, directory, aeronDirectory, keys, checked, terminal(), components);
+        checks.onStarted(configuration, directory, OptionalInt.empty(), gateway::position, gateway::fenceHighest);
+        Gateways.report(gateway, configuration, keys.isPresent(), terminal());
+        checks.startReports();
         DriverFiles.watchShared(Path.of(aeronDirectory), components);
         pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
         return new ServerEndpoints()
@@ -123,7 +122,7 @@ public final class GatewayCommand extends ServerCommand {
                 .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
     }
 
-    private Floor floorOf(final Site site) {
-        return new Preparation(site, checkWait.duration(), terminal()).beforeStart(floor.floor(site.configuration()));
+    private StartChecks checks(final Configuration configuration, final Components components) {
+        return components.add(StartChecks.ofGateway(configuration, checkWait.duration(), terminal()));
     }
 }

@@ -36,8 +36,9 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  $ fencegate init --dir /var/lib/fencegate --config gateway.properties",
             "  $ fencegate init --node hostname --dir /var/lib/fencegate --config gateway.properties",
+            "  $ fencegate init --replace --dir /var/lib/fencegate --config gateway.properties",
             "",
-            "Exit codes: 0 the gateway may start; 1 refused (the journal is lost or a copy, the partition has another"
+            "Exit codes: 0 the gateway may start; 1 refused (the journal is lost, a copy or rolled back, the partition has another"
                     + " gateway, or the login lacks rights); 2 invalid usage or configuration, or an unusable directory;"
                     + " 3 the sequencer is unreachable or too old; 4 with --floor, the journal is damaged."
         })
@@ -61,6 +62,13 @@ public final class InitCommand implements Callable<Integer> {
     @Mixin
     private FloorOption floor;
 
+    @Option(
+            names = "--replace",
+            description = "Make this directory the partition's journal, although it was lost, copied, rolled back or"
+                    + " replaced. Gets a new token floor, so holders need new leases, and stops the other gateway."
+                    + " For a member, starts a new cluster from its journal.")
+    private boolean replaces;
+
     @Mixin
     private CheckWaitOption checkWait;
 
@@ -68,7 +76,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             defaultValue = "5m",
-            description = "How long to wait for the sequencer if the directory is empty. Default: 5m.")
+            description = "How long to wait for the sequencer if the directory is empty, or with --replace. Default: 5m.")
     private String waitText;
 
     public InitCommand(final Terminal terminal) {
@@ -87,7 +95,7 @@ public final class InitCommand implements Callable<Integer> {
                 ? OptionalInt.empty()
                 : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
         final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
-        print(site, new Preparation(site, checkWait.duration(), terminal).run(floor.floor(configuration), wait));
+        print(site, Preparation.run(site, floor.floor(configuration, replaces), replaces, wait, checkWait.duration(), terminal));
         return ExitCode.DONE.code();
     }
 

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.cores.Pinning;
+import io.fencegate.app.init.StartChecks;
 import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.DataDirectory;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
             "  $ fencegate acquire orders",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
-                    + " shared memory, or directory in use; 3 no leader elected; 4 a stored file is damaged;"
+                    + " shared memory, directory in use, or a journal was lost or rolled back; 3 no leader elected; 4 a stored file is damaged;"
                     + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost."
         })
 public final class UpCommand extends ServerCommand {
@@ -62,6 +63,12 @@ public final class UpCommand extends ServerCommand {
 
     @Mixin
     private FloorOption floor;
+
+    @Option(
+            names = "--replace",
+            description = "Start a gateway whose journal was lost, copied or rolled back from what is left, with a new"
+                    + " token floor. Holders need new leases.")
+    private boolean replaces;
 
     public UpCommand(final Terminal terminal) {
         super(terminal, "up");
@@ -91,7 +98,7 @@ public final class UpCommand extends ServerCommand {
         // 1. Lock and validate the data directory, and find or create the seal key.
         components.add(DataDirectory.lock(directory, "up"));
         final LocalGateways gateways =
-                new LocalGateways(configuration, directory, floor.floor(configuration), terminal(), components);
+                new LocalGateways(configuration, directory, floor.floor(configuration, replaces), replaces, terminal(), components);
         final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 
@@ -110,9 +117,14 @@ public final class UpCommand extends ServerCommand {
             Admissions.report(admission, terminal());
         }
 
-        // 4. Start the gateways.
+        // 4. Start the gateways, which check in with that sequencer.
+        final String sequencer = endpoints.values().getOrDefault(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), "");
+        final StartChecks checks =
+                components.add(StartChecks.ofUp(configuration, sequencer, keys, replaces, terminal()));
         endpoints.with(
-                Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, Pinning.placement(pinning)));
+                Settings.CLIENT_GATEWAY_CHANNEL,
+                gateways.launch(aeronDirectory, keys, checks, Pinning.placement(pinning)));
+        checks.startReports();
 
         // 5. Start the proxy, if there is one.
         final Optional<String> listen =

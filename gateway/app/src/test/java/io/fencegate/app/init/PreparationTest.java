@@ -13,9 +13,11 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
 import io.fencegate.app.init.Preparation.Result;
 import io.fencegate.app.init.Preparation.State;
+import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalRegistry;
 import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalIdentity;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
@@ -43,7 +46,7 @@ class PreparationTest {
 
     private final List<Duration> waits = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
-    private JournalRegistry registry = new JournalRegistry();
+    private JournalRegistry registry = newRegistry();
     private Link link = Link.UP;
 
     @TempDir
@@ -126,7 +129,7 @@ class PreparationTest {
     void aDirectoryRemembersItsJournalIfTheSequencerDoesNot() {
         final Site site = single("a");
         init(site);
-        registry = new JournalRegistry();
+        registry = newRegistry();
         IoUtil.delete(site.journal().toFile(), false);
 
         assertFails(ExitCode.REFUSED, "LOST", () -> init(site));
@@ -243,9 +246,9 @@ class PreparationTest {
                 JournalIdentity.of(site.journal()).journalId(),
                 registry.entries().get(0).journalId());
 
-        assertFails(ExitCode.USAGE, "TAKEN", () -> preparation(single("b")).beforeStart(Floor.NONE));
+        assertFails(ExitCode.REFUSED, "TAKEN", () -> preparation(single("b")).beforeStart(Floor.NONE));
         assertFails(
-                ExitCode.USAGE,
+                ExitCode.REFUSED,
                 "OVERLAP",
                 () -> preparation(single("b", "gateway.partition=0/2")).beforeStart(Floor.NONE));
 
@@ -268,6 +271,12 @@ class PreparationTest {
         assertEquals(List.of(), waits);
     }
 
+    private static JournalRegistry newRegistry() {
+        final JournalRegistry created = new JournalRegistry();
+        created.enableCheckIns();
+        return created;
+    }
+
     private Result init(final Site site) {
         return init(site, -1);
     }
@@ -277,7 +286,23 @@ class PreparationTest {
     }
 
     private Preparation preparation(final Site site) {
-        return new Preparation(site, this::change, CHECK_WAIT, notices::add);
+        final Registry sequencer = new Registry() {
+            @Override
+            public RegistryPage change(final JournalChange change, final Duration wait) {
+                return PreparationTest.this.change(change, wait);
+            }
+
+            @Override
+            public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
+                return link == Link.DOWN ? Optional.empty() : Optional.of(registry.checkIn(request, 100, 1));
+            }
+
+            @Override
+            public long acquireToken(final Duration wait) {
+                throw new AssertionError("these tests give their floors");
+            }
+        };
+        return new Preparation(site, sequencer, new RegistryCheck(site, sequencer, CHECK_WAIT, notices::add), notices::add);
     }
 
     private RegistryPage change(final JournalChange change, final Duration wait) {

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class JournalSeeding implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalSeeding.class);
     private static final String ADVICE = "; start the other members. If none has a good journal, see \"Recover from the"
-            + " loss of a majority\" in docs/replication.md";
+            + " loss of a majority\" in docs/recovery.md";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -284,8 +284,8 @@ public final class JournalSeeding implements AutoCloseable {
         IoUtil.delete(temporary.toFile(), false);
         if (!start.floor().isTold()) {
             throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
-                    + " new, run fencegate init for member 0, or start it once with --floor 0. Otherwise use"
-                    + " --floor TOKEN with a newly issued token, or import a journal");
+                    + " new, run fencegate init for member 0, or start it once with --floor 0. Otherwise import a"
+                    + " journal, or run fencegate init for member 0, or fencegate up, once with --replace");
         }
         Journal.open(smallJournalIn(temporary), start.floor(), new NothingToRecover())
                 .close();

@@ -1,0 +1,141 @@
+package io.fencegate.app.init;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.core.checkin.CheckInSession;
+import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.checkin.SilenceWatch;
+import io.fencegate.core.registry.Report;
+import io.fencegate.core.registry.Standing;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalIdentity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * The precautions for a journal that takes the place of the registered one: its floor is high enough, and it does not
+ * stop a serving gateway by accident.
+ *
+ * <p>Runs on the main thread.
+ */
+final class Replacement {
+    private static final long POLL_MS = 250;
+
+    /** Within this time, a gateway that reaches the sequencer finds out that it was replaced. */
+    private static final long NOTICE_MS = CheckInSession.IDLE_INTERVAL_MS + CheckInSession.REPORT_INTERVAL_MS;
+
+    private final Site site;
+    private final Registry registry;
+    private final RegistryCheck check;
+    private final Consumer<String> notices;
+
+    Replacement(final Site site, final Registry registry, final RegistryCheck check, final Consumer<String> notices) {
+        this.site = site;
+        this.registry = registry;
+        this.check = check;
+        this.notices = notices;
+    }
+
+    /** Returns the operator's floor if it is not provably too low, or else a new one from the sequencer. */
+    Floor floor(final Floor given, final Duration wait) {
+        if (given.isTold()) {
+            site.stored().requireBelow(given, RefusalText.withoutFloor(site));
+            check.requireHighEnough(given);
+            return given;
+        }
+        site.requireSequencer();
+        final Floor floor = NewFloor.fetch(registry, wait, site.partition(), List.of(site.stored()));
+        notices.accept("took a new token floor from the sequencer: floor=" + Formats.token(floor.token()));
+        return floor;
+    }
+
+    /** A start with a floor creates a journal in place of a lost one, but not of one that serves. */
+    void requireAllowedAtStart(final Floor floor) {
+        if (floor.token() > 0 && isAnotherServing(check.requireHighEnough(floor))) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "IN_USE: another gateway is serving this partition, and a start does not replace it: partition="
+                            + site.partition() + ". To stop it and start without its data, "
+                            + RefusalText.withoutFloor(site));
+        }
+    }
+
+    /** One member's journal may lack acknowledged writes, so it must not replace a cluster that still has them. */
+    void requireMembersStopped() {
+        final Optional<Standing> standing = check.look();
+        final boolean isOwnCluster = standing.map(Standing::known)
+                .filter(site.entryOf(new JournalIdentity(0, 0))::isSameCluster)
+                .isPresent();
+        if (isOwnCluster && isAnotherServing(standing)) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "IN_USE: other members of this gateway are running, and may have writes that this one lacks. If a"
+                            + " majority of them is intact, this member copies their data when it starts. Otherwise"
+                            + " stop all members, and run this command again");
+        }
+        final long reported = standing.stream()
+                .flatMap(known -> known.progress().reports().stream())
+                .mapToLong(Report::position)
+                .max()
+                .orElse(0);
+        final long position = site.stored().extent().position();
+        if (isOwnCluster && reported > position) {
+            notices.accept("this member's journal lacks records that the gateway has had: positionLast=" + position
+                    + " positionReported=" + reported);
+        }
+    }
+
+    /**
+     * Call this once a single gateway's journal is registered. If it has replaced one that was serving, this waits until
+     * that has noticed.
+     *
+     * @param before what the registry knew before
+     * @return whether that gateway may have raised a fence above the new floor meanwhile
+     */
+    boolean awaitLateFences(final Standing before) {
+        if (before.known() == null || !SilenceWatch.isAnotherRecent(before, site.place())) {
+            return false;
+        }
+        final long floor = JournalIdentity.of(site.journal()).floor();
+        if (floor <= before.known().floor()) {
+            return false;
+        }
+        pause(NOTICE_MS);
+        return check.look().filter(now -> now.token() > floor + 1).isPresent();
+    }
+
+    /** Lets the server register a journal with a new floor, as {@code init} would have if the sequencer had responded. */
+    void leaveToServer(final JournalIdentity identity) {
+        final CheckInState state = site.checkIns().read();
+        if (identity.floor() > 0 && (!state.isOf(site.entryOf(identity)) || state.confirmed().isNone()) && state.intent() == Intent.NONE) {
+            check.remember(Intent.REPLACE);
+        }
+    }
+
+    /** A server that was killed counts as serving for a few seconds, so this waits that long. */
+    private boolean isAnotherServing(final Optional<Standing> first) {
+        Optional<Standing> standing = first;
+        for (long waitedMs = 0; waitedMs <= SilenceWatch.SILENCE_MS; waitedMs += POLL_MS) {
+            if (standing.filter(known -> SilenceWatch.isAnotherRecent(known, site.place()))
+                    .isEmpty()) {
+                return false;
+            }
+            pause(POLL_MS);
+            standing = check.look();
+        }
+        return true;
+    }
+
+    private static void pause(final long ms) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+}
