@@ -9,6 +9,7 @@ import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.init.NewFloor;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.Gateways;
@@ -16,7 +17,7 @@ import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.StoppedSequencer;
 import io.fencegate.app.request.ClientCommand;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.core.grant.Grant;
+import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
@@ -33,7 +34,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token"
                     + " floor, so that no earlier token is accepted again. The floor is a new token from the sequencer. If"
                     + " 'fencegate up' is stopped, its sequencer is started for this. Writes after the backup are lost.",
+            "The gateway's next init registers the restored journal in place of the old one.",
             "A rebuilt sequencer also gets the backup's access rules and limits. Rules or limits that were set in the"
                     + " sequencer are never overwritten."
         },
@@ -53,6 +54,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  $ fencegate restore /backup/fencegate --dir /var/lib/fencegate",
+            "  $ fencegate restore /backup/fencegate --drill --dir /tmp/drill",
             "  $ fencegate restore /backup/fencegate --rules-only --credentials root.login",
             "",
             "Exit codes: 0 restored; 1 the sequencer refused the lease or, with --rules-only, the rules, or has others; 2 invalid usage, no backup, a journal is in"
@@ -60,8 +62,6 @@ import picocli.CommandLine.Parameters;
                     + " incomplete or damaged."
         })
 public final class RestoreCommand extends ClientCommand {
-    private static final Duration TTL = Duration.ofSeconds(1);
-    private static final Duration WAIT = Duration.ofSeconds(5);
     private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
 
     @Parameters(paramLabel = "BACKUP", description = "One backup, or the TARGET of fencegate backup for the newest.")
@@ -77,7 +77,8 @@ public final class RestoreCommand extends ClientCommand {
             names = "--lease",
             paramLabel = "NAME",
             defaultValue = "fencegate.restore",
-            description = "Resource whose lease is acquired for the new token. Default: fencegate.restore.")
+            description = "Resource whose lease is acquired for the new token, if the sequencer is of an earlier"
+ + " release. Default: fencegate.restore.")
     private String lease;
 
     @Option(
@@ -85,6 +86,13 @@ public final class RestoreCommand extends ClientCommand {
             description = "Restore only the sequencer's access rules and limits. The gateway may keep running.")
     private boolean isRulesOnly;
 
+    @Option(
+            names = "--drill",
+            description = "Restore a copy for a trial. It serves reads, refuses every token, and can never replace the"
+                    + " real gateway. Needs no sequencer.")
+    private boolean isDrill;
+
+    private Path journalOfBackup;
     private long floor;
 
     public RestoreCommand(final Terminal terminal) {
@@ -97,7 +105,12 @@ public final class RestoreCommand extends ClientCommand {
         if (isRulesOnly && floorText != null) {
             throw new CommandException(ExitCode.USAGE, "--rules-only restores no journal, so it takes no --floor");
         }
-        if (floorText != null) {
+        if (isDrill && (isRulesOnly || floorText != null)) {
+            throw new CommandException(ExitCode.USAGE, "--drill takes neither --floor nor --rules-only");
+        }
+        if (isDrill) {
+            floor = TokenFloors.UNREACHABLE;
+        } else if (floorText != null) {
             floor = floorText.contains("/") ? Formats.parseToken(floorText) : Formats.parseNumber("--floor", floorText);
         }
     }
@@ -122,21 +135,21 @@ public final class RestoreCommand extends ClientCommand {
         try {
             final JournalRestore restore = JournalRestore.prepare(backup, journal);
             requireSamePartition(restore.backup(), settings.get(Settings.GATEWAY_PARTITION));
-            if (floorText == null) {
+            if (floorText == null && !isDrill) {
+                journalOfBackup = Backups.journalOf(restore.backup());
                 acquireFloor(settings, PartitionDirectories.outerOf(directory));
             }
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);
             }
-            printResult(restore, journal.directory(), rules.runAfterJournal(restore.backup()));
+            printResult(restore, journal.directory(), isDrill ? RulesRestore.Result.NONE : rules.runAfterJournal(restore.backup()));
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the token floor is too low, so nothing was restored: "
                             + tooLow.getMessage().replaceFirst(".* reason: ", "")
-                            + (floorText == null ? "; the sequencer was rebuilt or is another one" : "")
-                            + FLOOR_ADVICE);
+                            + "; leave out --floor to get one from the sequencer, or pass a higher one");
         } catch (final UnusableDirectoryException | JournalForeignException | JournalInUseException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage());
         } catch (final IOException | UncheckedIOException failed) {
@@ -154,9 +167,7 @@ public final class RestoreCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        final Grant grant = client.acquire(lease, TTL, WAIT).grant();
-        floor = grant.token();
-        client.offerRelease(grant);
+        floor = NewFloor.ofBackup(client, keyFile(), lease, journalOfBackup).token();
         return ExitCode.DONE.code();
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.app.journal;
 import static io.fencegate.app.journal.SplitParent.refusal;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.init.StoredJournal;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.PartitionDirectories;
@@ -222,12 +223,15 @@ final class DirectorySplit {
                     return index % whole.count() == whole.index() ? index / whole.count() : -1;
                 },
                 Issuer::isMark);
+        final StoredJournal stored = StoredJournal.in(source.journal());
+        stored.requireNew(options.floor());
         source.write(targets, rules, options.floor(), progress);
         for (final Partition child : children) {
             final Path journal = journalOf(parent, child);
             final Path holder = parent.isReplicated() ? journal.getParent() : journal;
             FileCopy.writeAtomically(holder.resolve(PartitionFile.NAME), child + "\n");
             FileCopy.writeAtomically(holder.resolve(PARENT_FILE), whole + "\n");
+            stored.handOver(holder, options.floor());
             PartitionDirectories.markLike(PartitionDirectories.of(staging, child.index()), parent.directory());
         }
     }

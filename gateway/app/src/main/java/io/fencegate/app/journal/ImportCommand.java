@@ -10,6 +10,8 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.init.NewFloor;
+import io.fencegate.app.init.StoredJournal;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.PartitionDirectories;
@@ -25,6 +27,7 @@ import io.fencegate.replica.MemberConfig;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,8 +49,8 @@ import picocli.CommandLine.Parameters;
             "Example:",
             "  $ fencegate journal import /var/lib/fencegate --dir /var/lib/fencegate",
             "",
-            "Exit codes: 0 imported; 2 invalid usage, the source is in use or retired, the member has data, a floor"
-                    + " is needed, or the disk is full; 4 the source is damaged."
+            "Exit codes: 0 imported; 2 invalid usage, the source is in use or retired, the member has data, the"
+                    + " floor is too low or missing, or the disk is full; 3 sequencer unreachable; 4 the source is damaged."
         })
 public final class ImportCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -67,8 +70,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--floor",
             paramLabel = "TOKEN",
-            description = "Token floor: refuse all tokens below TOKEN. Required if SOURCE is a surviving member's"
-                    + " journal or a copy; use a newly issued token, or 0 if no fence can be missing.")
+            description = "Token floor: refuse all tokens below TOKEN. If SOURCE is a surviving member's journal or a"
+                    + " copy, the default is a new token from the sequencer. Use 0 if no fence can be missing.")
     private String floor;
 
     public ImportCommand(final Terminal terminal) {
@@ -94,7 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
         final DataDirectory lock = DataDirectory.lock(directory, "import");
         try {
             requireNoCluster(directory);
-            print(importInto(from, journal, configuration), journal);
+            print(importInto(from, journal, configuration, directory), journal);
         } finally {
             lock.close();
         }
@@ -118,19 +121,25 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private JournalReport importInto(final Path from, final Path journal, final Configuration configuration) {
+    private JournalReport importInto(final Path from, final Path journal, final Configuration configuration, final Path directory) {
         final JournalConfig config = new JournalConfig(
                 journal,
                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
                 configuration.get(Settings.JOURNAL_FREE_FLOOR),
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
         try {
-            return JournalImport.run(from, config, floor());
+            final Floor given = floor();
+            try {
+                return importWith(given, from, config);
+            } catch (final FloorMissingException missing) {
+                final Floor fetched = NewFloor.ofJournals(configuration, directory, List.of(from), terminal)
+                        .orElseThrow(() -> missing);
+                return importWith(fetched, from, config);
+            }
         } catch (final FloorMissingException missing) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    missing.getMessage() + "; pass --floor TOKEN with a newly issued token (fencegate acquire ANY-NAME"
-                            + " --ttl 1s --json), or --floor 0 if no fence can be missing");
+                    missing.getMessage() + NewFloor.NO_SEQUENCER);
         } catch (final JournalInUseException | JournalForeignException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
@@ -142,6 +151,14 @@ public final class ImportCommand implements Callable<Integer> {
                     ExitCode.VIOLATION,
                     damaged.getMessage() + "; nothing was imported; see: fencegate journal repair " + from);
         }
+    }
+
+    private static JournalReport importWith(final Floor floor, final Path from, final JournalConfig target) {
+        final StoredJournal source = StoredJournal.in(from);
+        source.requireNew(floor);
+        final JournalReport report = JournalImport.run(from, target, floor);
+        source.handOver(target.directory().getParent(), floor);
+        return report;
     }
 
     private Floor floor() {

@@ -11,6 +11,7 @@ import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.init.NewFloor;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.PartitionDirectories;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,8 +50,8 @@ import picocli.CommandLine.Option;
             "Example:",
             "  $ fencegate journal split --partitions 4 --dir /var/lib/fencegate",
             "",
-            "Exit codes: 0 split, now or before; 2 invalid usage, a gateway is running, the members differ, a floor"
-                    + " is needed, or the disk is full; 4 a journal is damaged."
+            "Exit codes: 0 split, now or before; 2 invalid usage, a gateway is running, the members differ, the"
+                    + " floor is too low or missing, or the disk is full; 3 sequencer unreachable; 4 a journal is damaged."
         })
 public final class SplitCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -78,8 +80,8 @@ public final class SplitCommand implements Callable<Integer> {
     @Option(
             names = "--floor",
             paramLabel = "TOKEN",
-            description = "Token floor: refuse all tokens below TOKEN. Required if a single gateway's journal is a"
-                    + " copy; use a newly issued token, or 0 if no fence can be missing.")
+            description = "Token floor: refuse all tokens below TOKEN. If a single gateway's journal is a copy, the"
+                    + " default is a new token from the sequencer. Use 0 if no fence can be missing.")
     private String floor;
 
     public SplitCommand(final Terminal terminal) {
@@ -105,22 +107,37 @@ public final class SplitCommand implements Callable<Integer> {
                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
                 configuration.get(Settings.JOURNAL_FREE_FLOOR),
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
-        final DirectorySplit.Options choices = new DirectorySplit.Options(journal, floor(), ends);
+        try {
+            splitLocked(directory, new DirectorySplit.Options(journal, floor(), ends));
+        } catch (final FloorMissingException missing) {
+            final Floor fetched = NewFloor.ofJournals(configuration, directory, singleJournals(directory, journal), terminal)
+                    .orElseThrow(() -> SplitParent.refusal(missing.getMessage() + NewFloor.NO_SEQUENCER));
+            splitLocked(directory, new DirectorySplit.Options(journal, fetched, ends));
+        }
+        return ExitCode.DONE.code();
+    }
+
+    private void splitLocked(final Path directory, final DirectorySplit.Options choices) {
         final DataDirectory lock = DataDirectory.lock(directory, "up");
         try {
             print(directory, split(directory, choices));
         } finally {
             lock.close();
         }
-        return ExitCode.DONE.code();
+    }
+
+    private static List<Path> singleJournals(final Path directory, final JournalConfig whole) {
+        final int partitions = PartitionDirectories.countOf(directory);
+        return partitions == 0
+                ? List.of(whole.directory())
+                : IntStream.range(0, partitions)
+                        .mapToObj(index -> DataDirectory.journal(PartitionDirectories.of(directory, index)))
+                        .toList();
     }
 
     private boolean split(final Path directory, final DirectorySplit.Options choices) {
         try (Progress progress = Progress.start(terminal, "splitting " + directory)) {
             return new DirectorySplit(directory, count, choices, progress::update).run();
-        } catch (final FloorMissingException missing) {
-            throw SplitParent.refusal(missing.getMessage() + "; pass --floor TOKEN with a newly issued token"
-                    + " (fencegate acquire ANY-NAME --ttl 1s --json), or --floor 0 if no fence can be missing");
         } catch (final JournalInUseException running) {
             throw SplitParent.refusal(running.getMessage() + "; stop the gateway before a split");
         } catch (final JournalForeignException refused) {
