@@ -1,0 +1,331 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.app.launch.MemberAddresses;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.replica.MemberConfig;
+import io.fencegate.sequencer.FreePorts;
+import io.fencegate.sequencer.MemberEndpoints;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Rolls back, copies and replaces the directories of real servers. The operator does only what a refusal says, and a
+ * token that was fenced stays refused.
+ */
+@Timeout(900)
+class RecoveryAdviceTest {
+    private static final String PATIENTLY = " --check-wait 5m";
+    private static final Pattern COMMAND =
+            Pattern.compile(": fencegate ((?:init|up) .*?)(?: exit=\\d *)?$", Pattern.MULTILINE);
+
+    private final List<Spawned> servers = new ArrayList<>();
+    private Path config;
+    private String gatewayOption = "";
+
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void configure() throws IOException {
+        config = Files.write(
+                root.resolve("fencegate.properties"),
+                List.of(
+                        "client.timeout=2m",
+                        "journal.segment.length=1m",
+                        "gateway.warmup=0",
+                        "memory.directory=" + Files.createDirectory(root.resolve("memory"))));
+    }
+
+    @AfterEach
+    void stopServers() {
+        servers.forEach(Spawned::terminate);
+        CloseHelper.closeAll(servers);
+    }
+
+    @Test
+    void aSingleGatewayThatWasRolledBackStaysRefusedUntilItIsReplaced() throws Exception {
+        Spawned sequencer = startSequencer();
+        final String address = ownPorts();
+        ready(start("g", "driver"));
+        run(0, "g", "init" + address);
+        final String gateway = "gateway" + address + PATIENTLY;
+        Spawned running = ready(start("g", gateway));
+        final String old = acquireAndWrite("s");
+        stop(running);
+        snapshot("g/journal");
+        running = ready(start("g", gateway));
+        fence("s", old);
+        stop(running);
+        rollBack("g/journal");
+
+        assertRefused("ROLLED_BACK", start("g", gateway));
+        stop(sequencer);
+        assertRefused("ROLLED_BACK", start("g", "gateway --check-wait 200ms" + address));
+        IoUtil.delete(root.resolve("s").toFile(), false);
+        sequencer = ready(start("s", "sequencer --node 0"));
+        final InProcess refusal = run(1, "g", "init" + address + PATIENTLY);
+        follow(refusal.err(), address + PATIENTLY);
+        ready(start("g", gateway));
+
+        assertStale("s", old);
+        acquireAndWrite("s");
+        stop(sequencer);
+    }
+
+    @Test
+    @Tag("full")
+    void onlyInitReplacesAServingGatewayAndThatCanBeUndone() throws Exception {
+        startSequencer();
+        final String copy = ownPorts();
+        final String original = ownPorts();
+        for (final String directory : List.of("g", "copy", "drill")) {
+            ready(start(directory, "driver"));
+        }
+        run(0, "g", "init" + original);
+        final Spawned production = ready(start("g", "gateway" + original + PATIENTLY));
+        final String old = acquireAndWrite("s");
+        assertEquals(0, InProcess.run("backup", path("g"), path("backups")).exitCode());
+
+        run(0, "drill", "restore " + path("backups") + " --drill");
+        assertTrue(run(0, "drill", "init" + copy + PATIENTLY).out().contains("registered=false"));
+        assertTrue(run(2, "drill", "init --replace").err().contains("without --drill"));
+        stop(ready(start("drill", "gateway" + copy + PATIENTLY)));
+        run(0, "copy", "restore " + path("backups"));
+        fence("s", old);
+        final String advice = assertRefused("FLOOR_TOO_LOW", start("copy", "gateway" + copy + PATIENTLY));
+        acquireAndWrite("s");
+
+        follow(advice, copy + PATIENTLY);
+        follow(assertRefused("TAKEN", production), original + PATIENTLY);
+        ready(start("g", "gateway" + original + PATIENTLY));
+
+        assertRefused("TAKEN", start("copy", "gateway" + copy + PATIENTLY));
+        assertStale("s", old);
+        acquireAndWrite("s");
+    }
+
+    @Test
+    @Tag("full")
+    void aMemberReseedsByItselfAndAMajorityStartsANewCluster() throws Exception {
+        startSequencer();
+        configureMembers();
+        final List<Spawned> members = new ArrayList<>(startMembers());
+        final String old = acquireAndWrite("s");
+        stopAll(members);
+        for (int node = 0; node < 3; node++) {
+            snapshot("m" + node + "/gateway");
+        }
+        members.clear();
+        members.addAll(startMembers());
+        fence("s", old);
+
+        stop(members.get(1));
+        rollBack("m1/gateway");
+        members.set(1, ready(startMember(1)));
+        assertTrue(members.get(1).err().contains("rolled back"), members.get(1).err());
+        assertTrue(run(1, "m0", "init --node 0 --replace" + PATIENTLY).err().contains("IN_USE"));
+        assertTrue(run(2, "m0", "init --node 0 --floor 9/9").err().contains("cannot be applied to one member"));
+
+        stopAll(members);
+        for (int node = 0; node < 3; node++) {
+            rollBack("m" + node + "/gateway");
+        }
+        final Spawned waiting = startMember(2);
+        waiting.awaitErr("--replace");
+        stop(waiting);
+        follow(waiting.err(), PATIENTLY);
+        for (int node = 0; node < 2; node++) {
+            follow(run(1, "m" + node, "init --node " + node + PATIENTLY).err(), "");
+        }
+        startMembers();
+
+        assertStale("s", old);
+        acquireAndWrite("s");
+    }
+
+    @Test
+    void upRefusesAPartitionThatWasRolledBackAndReplacesOnlyThat() throws Exception {
+        final String options = " --nodes 1 --partitions 2";
+        final String partition = "d/partition" + Partition.indexOf("orders", 2);
+        Spawned up = ready(start("d", "up" + options));
+        final String old = acquireAndWrite("d");
+        stop(up);
+        snapshot(partition);
+        up = ready(start("d", "up" + options));
+        fence("d", old);
+        stop(up);
+        rollBack(partition);
+
+        final String advice = commandIn(assertRefused("ROLLED_BACK", start("d", "up" + options)));
+        servers.add(Spawned.start(root, (advice + options + " --config " + config).split(" ")));
+        ready(servers.get(servers.size() - 1));
+
+        assertStale("d", old);
+        acquireAndWrite("d");
+        final String journals = run(0, "d", "sequencer journals").out();
+        assertEquals(1, journals.lines().filter(line -> line.contains(" floor=0 ")).count(), journals);
+    }
+
+    private Spawned startSequencer() throws IOException {
+        assertEquals(0, InProcess.run("keygen", path("seal.key")).exitCode());
+        addSettings(
+                "seal.key.file=" + path("seal.key"),
+                "sequencer.members=localhost:" + FreePorts.inARow("localhost", MemberEndpoints.PORTS));
+        return ready(start("s", "sequencer --node 0"));
+    }
+
+    /** Returns the options of a gateway at new ports, to which later writes go. */
+    private String ownPorts() {
+        final int port = FreePorts.inARow("localhost", 2);
+        gatewayOption = " --gateway aeron:udp?endpoint=localhost:" + port + "|control=localhost:" + (port + 1);
+        return " --set gateway.udp.requests=localhost:" + port + " --set gateway.udp.answers=localhost:" + (port + 1);
+    }
+
+    private void configureMembers() throws IOException {
+        final List<MemberAddress> addresses = MemberAddresses.free(3);
+        addSettings(
+                "journal.durability=replicated",
+                "client.gateway.channel=" + MemberConfig.clientChannel(addresses),
+                "gateway.members="
+                        + addresses.stream()
+                                .map(member -> member.endpoint(member.ingressPort()))
+                                .collect(Collectors.joining(",")));
+    }
+
+    private void addSettings(final String... lines) throws IOException {
+        Files.write(config, List.of(lines), StandardOpenOption.APPEND);
+    }
+
+    private List<Spawned> startMembers() throws IOException {
+        final List<Spawned> members = List.of(startMember(0), startMember(1), startMember(2));
+        for (final Spawned member : members) {
+            ready(member);
+        }
+        return members;
+    }
+
+    private Spawned startMember(final int node) throws IOException {
+        run(0, "m" + node, "init --node " + node + PATIENTLY);
+        return start("m" + node, "gateway --node " + node + PATIENTLY);
+    }
+
+    /** Returns the ticket, whose lease is released. */
+    private String acquireAndWrite(final String directory) {
+        final String ticket =
+                run(0, directory, "acquire orders --ttl 1h").out().strip();
+        run(0, directory, "write orders --ticket " + ticket + gatewayOption);
+        run(0, directory, "release " + ticket);
+        return ticket;
+    }
+
+    private void fence(final String directory, final String ticket) {
+        acquireAndWrite(directory);
+        assertStale(directory, ticket);
+    }
+
+    private void assertStale(final String directory, final String ticket) {
+        final InProcess write = run(1, directory, "write orders --ticket " + ticket + gatewayOption);
+        assertTrue((write.out() + write.err()).contains("STALE_TOKEN"), write::toString);
+    }
+
+    /** Returns the error output. */
+    private static String assertRefused(final String verdict, final Spawned server) throws Exception {
+        assertEquals(2, server.awaitExit(), server.err());
+        assertTrue(server.err().contains(verdict + ": "), server.err());
+        return server.err();
+    }
+
+    private void follow(final String refusal, final String settings) throws Exception {
+        final int move = refusal.lastIndexOf("run: mv ");
+        if (move >= 0) {
+            shell(refusal.substring(move + "run: ".length()).strip());
+            return;
+        }
+        final InProcess result = InProcess.run((commandIn(refusal) + settings + " --config " + config).split(" "));
+        assertEquals(0, result.exitCode(), result::toString);
+    }
+
+    /** Returns the arguments of the last command that a refusal names. */
+    private static String commandIn(final String refusal) {
+        return COMMAND.matcher(refusal)
+                .results()
+                .reduce((earlier, later) -> later)
+                .orElseThrow(() -> new AssertionError(refusal))
+                .group(1);
+    }
+
+    /** The second names keep the inodes, as a volume's snapshot does. */
+    private void snapshot(final String directory) throws Exception {
+        shell("mkdir -p snapshots/$0 inodes/$0 && cp -a $0/. snapshots/$0 && cp -al $0/. inodes/$0", directory);
+    }
+
+    private void rollBack(final String directory) throws Exception {
+        shell("rm -r $0 && cp -al inodes/$0 $0 && cp -Rp snapshots/$0/. $0", directory);
+    }
+
+    private void shell(final String script, final String... arguments) throws Exception {
+        final List<String> command = new ArrayList<>(List.of("sh", "-c", script));
+        command.addAll(List.of(arguments));
+        final Process process = new ProcessBuilder(command)
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
+    private static Spawned ready(final Spawned server) throws IOException {
+        assertTrue(String.valueOf(server.line()).startsWith("READY"), server.err());
+        return server;
+    }
+
+    private static void stop(final Spawned server) throws Exception {
+        server.terminate();
+        assertEquals(0, server.awaitExit(), server.err());
+    }
+
+    private static void stopAll(final List<Spawned> members) throws Exception {
+        for (final Spawned member : members) {
+            stop(member);
+        }
+    }
+
+    private Spawned start(final String directory, final String command) throws IOException {
+        servers.add(Spawned.start(root, arguments(directory, command)));
+        return servers.get(servers.size() - 1);
+    }
+
+    private InProcess run(final int exitCode, final String directory, final String command) {
+        final InProcess result = InProcess.run(Map.of(), "payload\n", arguments(directory, command));
+        assertEquals(exitCode, result.exitCode(), command + ": " + result);
+        return result;
+    }
+
+    private String[] arguments(final String directory, final String command) {
+        return (command + " --config " + config + " --dir " + path(directory)).split(" ");
+    }
+
+    private String path(final String name) {
+        return root.resolve(name).toString();
+    }
+}
