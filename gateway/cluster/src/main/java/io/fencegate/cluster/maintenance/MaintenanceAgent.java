@@ -181,6 +181,8 @@ public final class MaintenanceAgent implements Agent {
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
         service.onFeatureLevelReported(exchange.featureLevelOfAll());
+        service.onBootstrapValueOfAll(
+                exchange.exchangeBootstrapValue(service.bootstrapValue(), service.isBootstrapped()));
         control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
         extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
