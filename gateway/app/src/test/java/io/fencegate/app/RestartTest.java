@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,7 +76,7 @@ class RestartTest {
     @Tag("full")
     void aSequencerThatLostItsFolderIsHealedByWhoeverLocksOrWrites() throws Exception {
         final long earlier;
-        try (Spawned up = up()) {
+        try (Spawned up = upWithoutCheckIns()) {
             call("", "acquire", "invoices", "--ttl", "10m");
             final String ticket =
                     call("", "acquire", "orders", "--ttl", "10m").out().strip();
@@ -83,7 +85,7 @@ class RestartTest {
             loseSequencer(up);
         }
         final long locked;
-        try (Spawned up = up()) {
+        try (Spawned up = upWithoutCheckIns()) {
             final Path told = directory.resolve("token");
             final InProcess lock = InProcess.run(
                     "lock",
@@ -100,7 +102,7 @@ class RestartTest {
             assertTrue(locked > earlier, "earlier=" + earlier);
             loseSequencer(up);
         }
-        try (Spawned up = up()) {
+        try (Spawned up = upWithoutCheckIns()) {
             final String ticket =
                     call("", "acquire", "orders", "--ttl", "10m").out().strip();
             final InProcess written = call("two\n", "write", "orders", "--ticket", ticket);
@@ -122,8 +124,8 @@ class RestartTest {
     @Test
     void aTokenBelowTheGatewaysFloorIsExplainedByTheFloor() throws Exception {
         final String dir = system().toString();
-        try (Spawned up = Spawned.start(directory, "up", "--nodes", "1", "--dir", dir, "--floor", "9/1")) {
-            assertNotEquals(null, up.line(), up.err());
+        try (Spawned up = upWithoutCheckIns("--floor=9/1")) {
+            up.awaitErr("going on without the registry");
             final String ticket =
                     call("", "acquire", "orders", "--ttl", "10m").out().strip();
 
@@ -137,6 +139,16 @@ class RestartTest {
             assertTrue(lock.err().contains("below the gateway's token floor"), lock.err());
             assertFalse(lock.err().contains("sequencer rebuild"), lock.err());
         }
+    }
+
+    /** A gateway that checks in raises the sequencer's tokens itself, which leaves nothing to heal. */
+    private Spawned upWithoutCheckIns(final String... options) throws IOException {
+        final List<String> arguments = new ArrayList<>(List.of("up", "--nodes=1", "--dir=" + system()));
+        arguments.add("--set=client.credentials.file=" + directory.resolve("missing"));
+        arguments.addAll(List.of(options));
+        final Spawned up = Spawned.start(directory, arguments.toArray(String[]::new));
+        assertNotEquals(null, up.line(), up.err());
+        return up;
     }
 
     private void loseSequencer(final Spawned up) throws Exception {

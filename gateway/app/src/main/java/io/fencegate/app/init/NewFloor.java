@@ -107,7 +107,7 @@ public final class NewFloor {
         return above(issue(registry, entry, below < standing.get().token() ? 0 : below, wait), below);
     }
 
-    /** The first command after an upgrade, or in a new cluster, is what raises the feature level. */
+    /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
     static Optional<Standing> look(final Registry registry, final JournalEntry entry, final Duration wait) {
         for (int tries = 1; ; tries++) {
             final Optional<Standing> standing = registry.checkIn(CheckIn.look(entry), wait);

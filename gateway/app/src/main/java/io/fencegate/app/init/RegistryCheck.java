@@ -90,7 +90,9 @@ final class RegistryCheck {
      */
     Finding compare(final Server server, final Intent intent, final boolean isStarting) {
         // A server may be running on the directory. Read after the response, its stamp is not older than the registry's.
-        Optional<Standing> standing = send(CheckIn.look(server.journal()));
+        Optional<Standing> standing = site.checkIns().read().confirmed().isNone()
+                ? send(CheckIn.look(server.journal()))
+                : attempt(() -> NewFloor.look(registry, server.journal(), wait));
         if (standing.isPresent() && site.isIndependentOf(server.journal(), standing.get().known())) {
             return new Finding(server, null, null);
         }
