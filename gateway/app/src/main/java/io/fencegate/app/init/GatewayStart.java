@@ -11,6 +11,7 @@ import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.replica.GatewayMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,12 @@ final class GatewayStart {
      * @throws CommandException if the gateway may not start
      */
     Floor check(final Floor floor, final boolean replaces) {
+        final Optional<Site> interrupted = sites.stream()
+                .filter(site -> replaces && site.isMember() && new MemberFiles(site).isFounding())
+                .findFirst();
+        if (interrupted.isPresent()) {
+            return refound(interrupted.get(), floor);
+        }
         if (sites.stream().noneMatch(site -> site.server(floor).isPresent())
                 || replaces && sites.stream().noneMatch(site -> site.stored().exists())) {
             return checkMissing(floor, replaces);
@@ -74,7 +81,7 @@ final class GatewayStart {
         final RegistryCheck check = checkOf(first);
         final Floor floor;
         if (first.starter() == Site.Starter.UP) {
-            floor = given.isTold() || !replaces ? floorOfNew(check, given) : newFloor();
+            floor = replaces && given.token() <= 0 ? newFloor() : floorOfNew(check, given);
         } else {
             floor = new Preparation(first, registry, check, notices).beforeStart(given);
         }
@@ -98,10 +105,13 @@ final class GatewayStart {
     }
 
     private Floor checkSingle(final Floor floor, final boolean replaces) {
-        if (JournalIdentity.isCopy(first.journal())) {
-            if (replaces && !floor.isTold()) {
-                return newFloor();
-            }
+        final boolean isCopy = JournalIdentity.isCopy(first.journal());
+        if (replaces
+                && !floor.isTold()
+                && (isCopy || StoredCeiling.read(new JournalDirectory(first.journal())).isDamaged())) {
+            return newFloor();
+        }
+        if (isCopy) {
             JournalIdentity.requireUsable(first.journal(), floor);
             first.stored().requireBelow(floor, RefusalText.withoutFloor(first));
         }
@@ -142,7 +152,7 @@ final class GatewayStart {
         final boolean lacksMajority =
                 sites.size() > 1 && 2 * unusable > sites.size() && sites.stream().anyMatch(this::hasServed);
         if (replaces && (refused != null || lacksMajority || floor.token() > 0)) {
-            return refound(floor);
+            return refound(newestMember(), floor);
         }
         if (refused != null) {
             throw RefusalText.of(refusedSite, refused);
@@ -177,14 +187,17 @@ final class GatewayStart {
                 : finding;
     }
 
-    /** Starts a new cluster from the newest journal, which the other members copy. */
-    private Floor refound(final Floor given) {
-        final Site source = sites.stream()
+    private Site newestMember() {
+        return sites.stream()
                 .filter(Site::isReadable)
                 .max(Comparator.<Site>comparingLong(site -> site.stored().storedFloor())
                         .thenComparingLong(site -> site.stored().extent().position()))
                 .orElseThrow(() -> new CommandException(
                         ExitCode.VIOLATION, "no member has a journal that can be read: dir=" + first.directory()));
+    }
+
+    /** Starts a new cluster from one member's journal, which the others copy. */
+    private Floor refound(final Site source, final Floor given) {
         final Floor floor = given.token() > 0 ? given : newFloor();
         source.stored().requireBelow(floor, RefusalText.withoutFloor(first));
         checkOf(source).requireHighEnough(floor);

@@ -51,6 +51,11 @@ final class MemberFiles {
         site.checkIns().update(state -> state.refused(null).with(Intent.RESEED));
     }
 
+    /** Returns whether a call of {@link #found} was interrupted. */
+    boolean isFounding() {
+        return Files.exists(staging()) && canFound();
+    }
+
     /** Returns whether {@link #found} has something to continue from. */
     boolean canFound() {
         return site.stored().exists() || Files.exists(MemberConfig.journalOf(staging()));
@@ -63,6 +68,10 @@ final class MemberFiles {
         }
         setAside();
         move(staging(), home);
+        if (site.stored().storedFloor() < floor.token()) {
+            // This has finished an interrupted call, which had a lower floor.
+            found(floor);
+        }
     }
 
     /** Leaves the member without a directory, so that it copies its data from the others. */

@@ -77,10 +77,10 @@ public final class StoredJournal {
      * rollback, and a refusal still applies to it.
      *
      * @param target the new journal's directory, or its member's
-     * @param floor the operator's
+     * @param isIntact whether the operator declares that no fence is missing
      */
-    public void handOver(final Path target, final Floor floor) {
-        if (Files.notExists(checkIns().path()) && !floor.equals(Floor.NONE)) {
+    public void handOver(final Path target, final boolean isIntact) {
+        if (Files.notExists(checkIns().path()) && !isIntact) {
             return;
         }
         final CheckInState own = checkIns().read();
@@ -89,7 +89,7 @@ public final class StoredJournal {
         final CheckInState state = refusal != null && refusal.objection() == Objection.OVERLAP
                 ? own.refused(new Refusal(Objection.UNREGISTERED, refusal.floorRequired()))
                 : own;
-        new CheckInFile(target, member).update(ignored -> state.with(floor.equals(Floor.NONE) ? Intent.INTACT : Intent.NONE));
+        new CheckInFile(target, member).update(ignored -> state.with(isIntact ? Intent.INTACT : Intent.NONE));
     }
 
     CheckInFile checkIns() {

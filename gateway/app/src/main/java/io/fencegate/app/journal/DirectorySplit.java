@@ -231,7 +231,8 @@ final class DirectorySplit {
             final Path holder = parent.isReplicated() ? journal.getParent() : journal;
             FileCopy.writeAtomically(holder.resolve(PartitionFile.NAME), child + "\n");
             FileCopy.writeAtomically(holder.resolve(PARENT_FILE), whole + "\n");
-            stored.handOver(holder, options.floor());
+            // Nothing could check the claim of --floor 0 for a child, so its stamp must match.
+            stored.handOver(holder, false);
             PartitionDirectories.markLike(PartitionDirectories.of(staging, child.index()), parent.directory());
         }
     }

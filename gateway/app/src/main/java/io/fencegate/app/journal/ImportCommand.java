@@ -18,6 +18,7 @@ import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalImport;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalReport;
@@ -157,7 +158,13 @@ public final class ImportCommand implements Callable<Integer> {
         final StoredJournal source = StoredJournal.in(from);
         source.requireNew(floor);
         final JournalReport report = JournalImport.run(from, target, floor);
-        source.handOver(target.directory().getParent(), floor);
+        source.handOver(target.directory().getParent(), floor.equals(Floor.NONE));
+        if (JournalIdentity.storedFloor(target.directory()) < floor.token()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "an earlier run has imported this journal with a lower token floor: journal=" + target.directory()
+                            + "; to raise it, run fencegate init for that member with --replace and this --floor");
+        }
         return report;
     }
 

@@ -90,10 +90,7 @@ public final class LocalGateways {
                         "a partition's directory is missing, and with it its fences: dir=" + own
                                 + "; restore it, or start once with --replace to go on without its data");
             }
-            final Configuration settings = configurationOf(configuration, new Partition(index, count));
-            final boolean isLost = !isNew && Files.notExists(own);
-            final Planned gateway = plan(settings, own, floor);
-            planned.add(isLost ? new Planned(settings, own, gateway.members(), floor) : gateway);
+            planned.add(plan(configurationOf(configuration, new Partition(index, count)), own, floor));
         }
     }
 
