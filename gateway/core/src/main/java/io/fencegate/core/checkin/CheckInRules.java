@@ -162,7 +162,7 @@ public final class CheckInRules {
         }
         if (server.role() == Server.Role.MEMBER && own.isSameCluster(known)) {
             // Its cluster formed while the sequencer was down. The other members' copies do not name the new floor.
-            return accept(confirmed, true, false);
+            return coversFences() ? accept(confirmed, true, false) : refuse(Objection.FLOOR_TOO_LOW);
         }
         final Stamp reported = reportOf(state.member()).stamp();
         final boolean wasCurrent = server.role() == Server.Role.SINGLE

@@ -210,7 +210,7 @@ public final class JournalRegistry {
         entries.add(wanted);
         if (known != null) {
             final Progress before = progressOf(known);
-            final Progress inherited = wanted.partition().equals(known.partition()) ? before : before.ofChild();
+            final Progress inherited = wanted.partition().equals(known.partition()) ? before : before.ofChild(isReplacement(wanted, known));
             entries.remove(known);
             progress.remove(known.partition());
             progress.put(wanted.partition(), isReplacement(wanted, known) ? inherited.ofReplacement() : inherited);

@@ -41,12 +41,15 @@ public record Progress(List<Report> reports, long tokenHighest) {
         return new Progress(NONE.reports, tokenHighest);
     }
 
-    /** A split's child carries its stopped parent's stamps, but may lack the name that had the highest token. */
-    Progress ofChild() {
+    /**
+     * A split's child carries its stopped parent's stamps, but may lack the name that had the highest token. That token
+     * matters only if the children come from a replacement, whose floor must be above it.
+     */
+    Progress ofChild(final boolean isReplaced) {
         return new Progress(
                 reports.stream()
                         .map(report -> new Report(report.stamp(), report.place(), report.position(), 0))
                         .toList(),
-                0);
+                isReplaced ? tokenHighest : 0);
     }
 }
