@@ -10,6 +10,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.init.NewFloor;
+import io.fencegate.app.init.StoredJournal;
 import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.Gateways;
@@ -142,6 +143,7 @@ public final class RestoreCommand extends ClientCommand {
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);
             }
+            StoredJournal.in(journal.directory()).onRestored();
             printResult(restore, journal.directory(), isDrill ? RulesRestore.Result.NONE : rules.runAfterJournal(restore.backup()));
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {

@@ -7,6 +7,7 @@ import io.fencegate.app.launch.ProcessHalt;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
 import io.fencegate.core.registry.JournalEntry;
@@ -50,7 +51,7 @@ final class CheckInAgent {
     private long retryMs = TICK_MS;
     private boolean hasWarned;
 
-    private record Reporter(Site site, Server server, CheckInSession session, LongSupplier position) {}
+    private record Reporter(Site site, Server server, CheckInState first, CheckInSession session, LongSupplier position) {}
 
     /** The agent closes the registry. */
     CheckInAgent(final SequencerRegistry registry) {
@@ -67,7 +68,7 @@ final class CheckInAgent {
             final LongSupplier fenceHighest) {
         final CheckInSession session =
                 new CheckInSession(server, state, new Directory(site, fenceHighest), new SecureRandom()::nextLong);
-        reporters.add(new Reporter(site, server, session, position));
+        reporters.add(new Reporter(site, server, state, session, position));
     }
 
     /**
@@ -168,10 +169,7 @@ final class CheckInAgent {
             if (standing.isEmpty()) {
                 return false;
             }
-            final JournalEntry known = standing.get().known();
-            if (session.phase() == Phase.LOOKING && reporter.site().isIndependentOf(reporter.server().journal(), known)) {
-                ServerLog.writeLater(Level.WARN, RefusalText.unchecked("another gateway is registered for these names: " + RefusalText.toText(known)));
-                reporters.remove(reporter);
+            if (session.phase() != Phase.REPORTING && leavesOut(reporter, standing.get().known())) {
                 return true;
             }
             session.onResponse(standing.get(), RegistryCheck.nowMs());
@@ -182,6 +180,19 @@ final class CheckInAgent {
         if (session.phase() == Phase.REFUSED && !isStopping) {
             halt(reporter);
         }
+        return true;
+    }
+
+    /** The directory remembers it, so that this gateway does not take the other one's place after a rebuild. */
+    private boolean leavesOut(final Reporter reporter, final JournalEntry known) {
+        final Site site = reporter.site();
+        if (!site.isIndependentOf(reporter.server().journal(), reporter.first(), known)) {
+            return false;
+        }
+        ServerLog.writeLater(
+                Level.WARN, RefusalText.unchecked("this gateway shares its sequencer and its names with another one"));
+        new Directory(site, () -> 0).trySave(CheckInState.initial(site.member()).with(Intent.INDEPENDENT));
+        reporters.remove(reporter);
         return true;
     }
 

@@ -93,7 +93,7 @@ final class RegistryCheck {
         Optional<Standing> standing = site.checkIns().read().confirmed().isNone()
                 ? send(CheckIn.look(server.journal()))
                 : attempt(() -> NewFloor.look(registry, server.journal(), wait));
-        if (standing.isPresent() && site.isIndependentOf(server.journal(), standing.get().known())) {
+        if (standing.isPresent() && isLeftOut(server.journal(), standing.get().known(), intent)) {
             return new Finding(server, null, null);
         }
         final CheckInSession session = open(server, intent, false);
@@ -132,7 +132,8 @@ final class RegistryCheck {
 
     /** Stores an intent for a later check-in. */
     void remember(final Intent intent) {
-        if (site.checkIns().read().intent() != intent) {
+        final Intent stored = site.checkIns().read().intent();
+        if (stored != intent && stored != Intent.INDEPENDENT) {
             tryUpdate(state -> state.with(intent));
         }
     }
@@ -146,11 +147,17 @@ final class RegistryCheck {
 
     /** Stores a refusal by a registry that has no check-ins. */
     void rememberTaken(final JournalEntry own, final JournalEntry known) {
-        if (site.isIndependentOf(own, known)) {
+        if (isLeftOut(own, known, Intent.NONE)) {
             return;
         }
         final Objection objection = own.partition().equals(known.partition()) ? Objection.TAKEN : Objection.OVERLAP;
         tryUpdate(state -> state.refused(new Refusal(objection, Math.max(own.floor(), known.floor()) + 1)));
+    }
+
+    /** {@code init} makes an independent journal the registered one if it has the higher floor. */
+    private boolean isLeftOut(final JournalEntry own, final JournalEntry known, final Intent intent) {
+        final boolean replaces = intent == Intent.REPLACE && known != null && own.floor() > known.floor();
+        return !replaces && site.isIndependentOf(own, site.checkIns().read(), known);
     }
 
     private CheckInSession open(final Server server, final Intent intent, final boolean storesStamps) {

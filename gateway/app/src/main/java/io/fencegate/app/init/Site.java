@@ -114,8 +114,8 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
     }
 
     /** Returns whether this gateway shares the sequencer with the registered one, and so serves without check-ins. */
-    boolean isIndependentOf(final JournalEntry own, final JournalEntry known) {
-        return starter == Starter.GATEWAY && CheckInRules.isIndependent(own, checkIns().read(), known);
+    boolean isIndependentOf(final JournalEntry own, final CheckInState state, final JournalEntry known) {
+        return starter == Starter.GATEWAY && CheckInRules.isIndependent(own, state, known);
     }
 
     /** Returns whether there is a journal that this site may serve from, and whose ID can be read. */

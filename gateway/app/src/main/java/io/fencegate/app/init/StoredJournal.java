@@ -9,6 +9,7 @@ import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalExtent;
 import io.fencegate.journal.JournalIdentity;
@@ -90,6 +91,13 @@ public final class StoredJournal {
                 ? own.refused(new Refusal(Objection.UNREGISTERED, refusal.floorRequired()))
                 : own;
         new CheckInFile(target, member).update(ignored -> state.with(isIntact ? Intent.INTACT : Intent.NONE));
+    }
+
+    /** Records that a journal which was just restored may serve only as the registered one. */
+    public void onRestored() {
+        final JournalIdentity identity = JournalIdentity.of(journal);
+        final JournalEntry entry = new JournalEntry(partition(), identity.journalId(), identity.floor(), 0, "");
+        checkIns().update(ignored -> CheckInState.created(entry));
     }
 
     CheckInFile checkIns() {

@@ -76,9 +76,12 @@ public final class CheckInRules {
      * @param known the registry's entry, or null
      */
     public static boolean isIndependent(final JournalEntry own, final CheckInState state, final JournalEntry known) {
+        if (state.intent() == Intent.INDEPENDENT) {
+            return known == null || known.journalId() != own.journalId();
+        }
         return known != null
                 && known.journalId() != own.journalId()
-                && !known.location().equals(own.location())
+                && !own.isSameCluster(known)
                 && state.journalId() != own.journalId()
                 && state.intent() != Intent.REPLACE
                 && state.refusal() == null;

@@ -9,5 +9,7 @@ public enum Intent {
     /** Take over the member's stamp: it copies its data from the others before it votes. */
     RESEED,
     /** Replace a journal with a lower floor: {@code init} has run. */
-    REPLACE
+    REPLACE,
+    /** Stay out of the registry: the gateway shares the sequencer with another one that has the same names. */
+    INDEPENDENT
 }
