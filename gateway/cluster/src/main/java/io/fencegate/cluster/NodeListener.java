@@ -18,7 +18,7 @@ public interface NodeListener {
         FILE_DAMAGED,
         /** The service's state no longer matches the log. Close the node and launch it again. */
         RESTART_REQUIRED,
-        /** A callback of the service threw. The cause is what it threw. */
+        /** A callback of the service threw, or a sync failed. The cause is the exception. */
         SERVICE_FAILED,
         /**
          * A component, such as the media driver or consensus module, terminated or failed. Launching again may suffice.
