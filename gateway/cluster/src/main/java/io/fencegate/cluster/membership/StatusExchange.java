@@ -19,7 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * lost message is superseded by the next.
  *
  * <p>The feature level that a member supports travels in the lower half of the frame's reserved value, because the first
- * release refuses a longer message. That release leaves the value at 0. The upper half has the member's bootstrap value.
+ * release refuses a longer message. That release leaves the value at 0. The upper half has the member's bootstrap value,
+ * which is not negative, and its top bit says that the member announces its progress.
  *
  * <p>Not thread-safe.
  */
@@ -32,6 +33,7 @@ public final class StatusExchange implements AutoCloseable {
 
     private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=";
     private static final int FRAGMENT_LIMIT = 20;
+    private static final long ANNOUNCES_PROGRESS = Long.MIN_VALUE;
 
     private final Aeron aeron;
     private final int memberId;
@@ -43,6 +45,7 @@ public final class StatusExchange implements AutoCloseable {
     private final FragmentHandler onFragment;
     private final int[] featureLevels;
     private final int[] bootstrapValues;
+    private final boolean[] announcesProgress;
     private boolean isBootstrapped;
     private long refused;
 
@@ -70,13 +73,16 @@ public final class StatusExchange implements AutoCloseable {
         featureLevels = new int[endpoints.size()];
         featureLevels[memberId] = featureLevel;
         bootstrapValues = new int[endpoints.size()];
+        announcesProgress = new boolean[endpoints.size()];
         onFragment = (message, offset, length, header) -> {
             final MemberStatus status = MemberStatusDescriptor.decode(message, offset, length, publications.length);
             if (status == null || status.memberId() == memberId) {
                 refused++;
             } else {
-                featureLevels[status.memberId()] = (int) header.reservedValue();
-                bootstrapValues[status.memberId()] = (int) (header.reservedValue() >>> Integer.SIZE);
+                final long reserved = header.reservedValue();
+                featureLevels[status.memberId()] = (int) reserved;
+                bootstrapValues[status.memberId()] = (int) ((reserved & ~ANNOUNCES_PROGRESS) >>> Integer.SIZE);
+                announcesProgress[status.memberId()] = (reserved & ANNOUNCES_PROGRESS) != 0;
                 listener.accept(status);
             }
         };
@@ -91,7 +97,8 @@ public final class StatusExchange implements AutoCloseable {
     /** Offers this member's status to every other member, and returns the number of offers that succeeded. */
     public int send(final MemberStatus status) {
         MemberStatusDescriptor.encode(status, buffer);
-        final long reserved = (long) bootstrapValueToSend(status) << Integer.SIZE | featureLevels[memberId];
+        final long reserved =
+                ANNOUNCES_PROGRESS | (long) bootstrapValueToSend(status) << Integer.SIZE | featureLevels[memberId];
         int sent = 0;
         for (int i = 0; i < publications.length; i++) {
             if (i != memberId && tryAddPublication(i)) {
@@ -127,6 +134,11 @@ public final class StatusExchange implements AutoCloseable {
         bootstrapValues[memberId] = own;
         isBootstrapped = isClusterBootstrapped;
         return bootstrapValueOfAll();
+    }
+
+    /** Returns whether a member's latest status says that it announces its progress, which earlier releases do not. */
+    public boolean announcesProgress(final int member) {
+        return announcesProgress[member];
     }
 
     @Override
