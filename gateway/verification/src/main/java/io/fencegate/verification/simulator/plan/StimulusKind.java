@@ -91,6 +91,8 @@ public enum StimulusKind {
     LOSE_LOG_SESSION(false, 0),
     /** The disk of one member, or of all, fills up. */
     FILL_DISK(false, 0),
+    /** A follower's volume is copied, and put back later, when only it and the leader have the latest entries. */
+    ROLL_BACK_MEMBER(false, 0),
 
     // Only LogPlans draws the following kinds.
 

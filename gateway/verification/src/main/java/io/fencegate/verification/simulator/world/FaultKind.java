@@ -103,6 +103,8 @@ public enum FaultKind {
     JOURNAL_TAIL_LOST("unsynced journal tail lost"),
     /** A member loses its log and its journal. */
     MEMBER_WIPED("member wiped"),
+    /** A member's log and journal are put back to a snapshot. */
+    MEMBER_ROLLED_BACK("member rolled back"),
     /** The leader is cut off from the other members. */
     LEADER_ISOLATED("leader isolated"),
     /** The leader cannot send to the other members. */
