@@ -57,6 +57,7 @@ final class SequencerRegistry implements Registry, AutoCloseable {
 
     private final Configuration configuration;
     private final Optional<SealKeyFile> keys;
+    private final Function<Configuration, MediaDriver> drivers;
     private final Terminal terminal;
     private final String endpoints;
     private MediaDriver driver;
@@ -67,7 +68,13 @@ final class SequencerRegistry implements Registry, AutoCloseable {
     private boolean usesFreePort;
     private boolean holdsFixedPort;
 
+    /** Creates the registry of a command. */
     SequencerRegistry(final Configuration configuration, final Optional<SealKeyFile> keys, final Terminal terminal) {
+        this(configuration, keys, Drivers::launchEmbedded, terminal);
+    }
+
+    SequencerRegistry(final Configuration configuration, final Optional<SealKeyFile> keys, final Function<Configuration, MediaDriver> drivers, final Terminal terminal) {
+        this.drivers = drivers;
         this.configuration = configuration;
         this.keys = keys;
         this.terminal = terminal;
@@ -177,7 +184,7 @@ final class SequencerRegistry implements Registry, AutoCloseable {
             close();
         }
         if (driver == null) {
-            driver = Drivers.launchEmbedded(configuration);
+            driver = drivers.apply(configuration);
         }
     }
 

@@ -5,6 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.ServerChecks;
 import io.fencegate.core.checkin.CheckInRules;
@@ -53,7 +54,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         this.replaces = replaces;
         this.terminal = terminal;
         endpoints = SequencerRegistry.endpointsOf(configuration);
-        registry = new SequencerRegistry(configuration, keys, terminal);
+        registry = new SequencerRegistry(configuration, keys, Drivers::launchForCheckIns, terminal);
         agent = new CheckInAgent(registry);
     }
 

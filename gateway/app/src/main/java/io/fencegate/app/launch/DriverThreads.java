@@ -94,9 +94,13 @@ final class DriverThreads {
                 : context;
     }
 
-    /** Aeron's thread names contain the driver's directory, or are longer than the kernel keeps and top shows. */
     private static ThreadFactory named(final PinnedThreads threads, final String name) {
-        return task -> threads.named(name).newThread(() -> {
+        return named(threads.named(name), name);
+    }
+
+    /** Aeron's thread names contain the driver's directory, or are longer than the kernel keeps and top shows. */
+    static ThreadFactory named(final ThreadFactory factory, final String name) {
+        return task -> factory.newThread(() -> {
             Thread.currentThread().setName(name);
             task.run();
         });

@@ -95,8 +95,24 @@ public final class Drivers {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
+        return launchEmbedded(context);
+    }
+
+    /**
+     * Starts the embedded driver with which a server checks in. The server closes it, and a halt removes its directory.
+     *
+     * @throws CommandException USAGE if there is no space
+     */
+    public static MediaDriver launchForCheckIns(final Configuration configuration) {
+        return launchEmbedded(SharedMemory.of(configuration)
+                .command()
+                .sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"))
+                .asyncExecutorThreadFactory(DriverThreads.named(Thread::new, "check-executor")));
+    }
+
+    private static MediaDriver launchEmbedded(final MediaDriver.Context context) {
         final MediaDriver driver = EmbeddedDriver.launch(ValidatingReceiveEndpoint.install(context));
-        SharedMemory.protect(aeronDirectory);
+        SharedMemory.protect(Path.of(context.aeronDirectoryName()));
         return driver;
     }
 }
