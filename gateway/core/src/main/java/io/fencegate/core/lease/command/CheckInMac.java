@@ -1,10 +1,11 @@
 package io.fencegate.core.lease.command;
 
+import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -46,12 +47,13 @@ public final class CheckInMac {
             request.member(),
             request.isStopping() ? 1 : 0
         };
-        final byte[] location = journal.location().getBytes(StandardCharsets.UTF_8);
-        final UnsafeBuffer fields = new UnsafeBuffer(new byte[numbers.length * Long.BYTES + location.length]);
+        final int locationOffset = numbers.length * Long.BYTES;
+        final UnsafeBuffer fields = new UnsafeBuffer(new byte[locationOffset + ResourceName.LENGTH_MAX]);
         for (int i = 0; i < numbers.length; i++) {
             fields.putLong(i * Long.BYTES, numbers[i], ByteOrder.LITTLE_ENDIAN);
         }
-        fields.putBytes(numbers.length * Long.BYTES, location);
-        return fields.byteArray();
+        final String location = journal.location();
+        final int locationLength = location.isEmpty() ? 0 : ResourceName.encode(location, fields, locationOffset);
+        return Arrays.copyOf(fields.byteArray(), locationOffset + locationLength);
     }
 }
