@@ -88,7 +88,7 @@ public final class ClusterNode implements AutoCloseable {
         this.hosted = hosted;
         this.progress = hosted.progress();
         this.listener = listener;
-        this.errors = new NodeErrors(listener::describe, this::onError);
+        this.errors = new NodeErrors(listener::describe, this::onError, this::onFailedSync);
     }
 
     /**
@@ -367,6 +367,15 @@ public final class ClusterNode implements AutoCloseable {
                     error);
         }
         errors.onError(error);
+    }
+
+    private void onFailedSync(final IOException failure) {
+        onStopped(
+                config.memberId(),
+                Reason.SERVICE_FAILED,
+                "member " + config.memberId() + " stopped because a sync failed: directory="
+                        + config.storage().directory() + "; check the disk, and start it again",
+                failure);
     }
 
     private void onComponentLost(final String component) {

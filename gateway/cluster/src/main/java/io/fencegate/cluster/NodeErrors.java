@@ -1,6 +1,7 @@
 package io.fencegate.cluster;
 
 import io.aeron.exceptions.AeronException;
+import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,15 +27,33 @@ final class NodeErrors implements ErrorHandler {
     private final AtomicLong count = new AtomicLong();
     private final Function<Throwable, String> describer;
     private final Consumer<String> listener;
+    private final Consumer<IOException> onFailedSync;
 
-    /** The listener receives one-line messages, on the thread where the error occurred. */
+    /** For components that sync no files. */
     NodeErrors(final Function<Throwable, String> describer, final Consumer<String> listener) {
+        this(describer, listener, failure -> listener.accept(describer.apply(failure)));
+    }
+
+    /**
+     * The listener receives one-line messages, on the thread where the error occurred. Aeron would carry on after a failed
+     * sync, although the kernel may have dropped the data, so that goes to {@code onFailedSync}.
+     */
+    NodeErrors(
+            final Function<Throwable, String> describer,
+            final Consumer<String> listener,
+            final Consumer<IOException> onFailedSync) {
+        this.onFailedSync = onFailedSync;
         this.describer = describer;
         this.listener = listener;
     }
 
     @Override
     public void onError(final Throwable error) {
+        final IOException failedSync = failedSyncOf(error);
+        if (failedSync != null) {
+            onFailedSync.accept(failedSync);
+            return;
+        }
         final boolean isWarning =
                 error instanceof AeronException && ((AeronException) error).category() == AeronException.Category.WARN;
         if (isWarning || error instanceof AgentTerminationException) {
@@ -45,6 +64,19 @@ final class NodeErrors implements ErrorHandler {
         if (reported.size() < KINDS_MAX && reported.add(NUMBER.matcher(message).replaceAll("#"))) {
             listener.accept("continues after an error: " + message);
         }
+    }
+
+    /** Returns the error of a failed sync among the causes, or null. Aeron syncs with the JDK's {@code force} methods. */
+    private static IOException failedSyncOf(final Throwable error) {
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            final StackTraceElement[] frames = cause.getStackTrace();
+            if (cause instanceof IOException failure
+                    && frames.length > 0
+                    && frames[0].getMethodName().startsWith("force")) {
+                return failure;
+            }
+        }
+        return null;
     }
 
     /** Returns the number of errors since the node started. */

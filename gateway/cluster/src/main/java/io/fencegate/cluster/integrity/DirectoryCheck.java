@@ -39,13 +39,13 @@ public final class DirectoryCheck {
     }
 
     /**
-     * Verifies a stopped node's files and then erases a torn last frame, if there is one.
+     * Verifies a stopped node's files, erases a torn last frame, and puts on disk what may be only in the page cache.
      *
      * @param archive the directory of the catalog and the segments
      * @param cluster the directory of the vote and {@code recording.log}
      * @param run the directory of the {@link MetadataCopy} and the {@link CommitMark}
      * @throws CorruptFileException for the first damaged file; nothing has been changed
-     * @throws IOException if a file cannot be read
+     * @throws IOException if a file cannot be read, written or synced
      */
     public static void verify(final Path archive, final Path cluster, final Path run) throws IOException {
         new DirectoryCheck(archive, cluster).verifyAll(cluster, run);
@@ -75,6 +75,27 @@ public final class DirectoryCheck {
         for (final RecordingScan scan : scans) {
             scan.eraseTornFrame();
         }
+        rewriteUnsynced(cluster, run);
+    }
+
+    /**
+     * The node will report all that it has read as durable, although the last sync may have failed or never run. The
+     * archive syncs each block before it writes the next, and a block lies within one term buffer and one segment.
+     */
+    private void rewriteUnsynced(final Path cluster, final Path run) throws IOException {
+        for (final Recording recording : recordings.values()) {
+            final long end = ends.get(recording.id());
+            if (recording.isLog() && end > recording.start()) {
+                final long base = recording.segmentBase(end - 1);
+                final long synced =
+                        recording.isStopVerified() ? end : Math.max(CommitMark.read(run), end - recording.termLength());
+                FileRewrite.rewrite(
+                        recording.segment(archive, end - 1), Math.max(0, Math.min(synced, end) - base), end - base);
+            }
+        }
+        FileRewrite.rewrite(catalog);
+        FileRewrite.rewrite(index);
+        FileRewrite.rewrite(cluster.resolve(NodeStateFile.FILENAME));
     }
 
     /** Returns the log, or null before the first term. */

@@ -9,6 +9,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -96,6 +97,10 @@ final class JournalReceiver implements AutoCloseable {
                 receiveChunks(bytes);
             }
             bytes.getFD().sync();
+        } catch (final SyncFailedException failed) {
+            // The page cache may hold what the disk lacks, so the next attempt must not find the file equal.
+            Files.delete(file);
+            throw failed;
         }
     }
 
