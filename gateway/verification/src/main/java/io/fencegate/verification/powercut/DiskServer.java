@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Random;
 
 /**
@@ -21,7 +22,8 @@ import java.util.Random;
  *
  *   /disk     the disk; fsync flushes it; without power every access fails
  *   /power    who writes a number here cuts the power, and the number draws what is saved; "on" brings it back; after
- *             "worn" the disk has power, and no flush succeeds
+ *             "worn" the disk has power, and no flush succeeds; after "refuse HEX", a write that contains those
+ *             bytes fails
  * </pre>
  *
  * <p>The main thread; ends when the file system is unmounted.
@@ -32,6 +34,9 @@ final class DiskServer {
 
     /** From here on every flush fails. */
     static final String WORN = "worn";
+
+    /** From here on a write fails if it contains the bytes that follow in hexadecimal. */
+    static final String REFUSE = "refuse ";
 
     private static final int ROOT = 1;
     private static final int DISK = 2;
@@ -59,6 +64,7 @@ final class DiskServer {
     private final CachedDisk disk;
     private boolean hasPower = true;
     private boolean isWorn;
+    private String refused;
 
     private DiskServer(final CachedDisk disk) {
         this.disk = disk;
@@ -191,7 +197,10 @@ final class DiskServer {
 
     private void switchPower(final String order) throws IOException {
         isWorn = order.equals(WORN);
-        hasPower = isWorn || order.equals(ON);
+        refused = order.startsWith(REFUSE)
+                ? new String(HexFormat.of().parseHex(order.substring(REFUSE.length())), StandardCharsets.ISO_8859_1)
+                : null;
+        hasPower = isWorn || refused != null || order.equals(ON);
         if (!hasPower) {
             disk.cut(new Random(Long.parseLong(order)));
         }
@@ -209,6 +218,13 @@ final class DiskServer {
         final int length = request.remaining();
         if (node == DISK) {
             checkPower();
+            if (refused != null
+                    && StandardCharsets.ISO_8859_1
+                            .decode(request.duplicate())
+                            .toString()
+                            .contains(refused)) {
+                throw new IOException("refused");
+            }
             disk.write(request, offset);
         } else {
             final byte[] order = new byte[length];

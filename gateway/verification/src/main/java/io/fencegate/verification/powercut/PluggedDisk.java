@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -82,6 +83,16 @@ final class PluggedDisk implements AutoCloseable {
     /** From this instant on the disk answers every flush with an I/O error. */
     void wear() {
         order(DiskServer.WORN);
+    }
+
+    /** Fails each write that contains these bytes. The file system's own writes succeed, so it stays writable. */
+    void refuse(final byte[] pattern) {
+        order(DiskServer.REFUSE + HexFormat.of().formatHex(pattern));
+    }
+
+    /** Ends {@link #refuse}, and keeps the page cache. */
+    void recover() {
+        order(DiskServer.ON);
     }
 
     /** The machine starts again, once nobody uses the file system any more: ext4 recovers by its own journal. */
