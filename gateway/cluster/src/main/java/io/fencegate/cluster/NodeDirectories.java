@@ -13,6 +13,7 @@ import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.cluster.membership.RollbackMark;
+import io.fencegate.cluster.progress.ProgressTracker;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +41,7 @@ import org.agrona.IoUtil;
  * <pre>
  *   directory/node.lock   the lock
  *            /archive/    the log and the snapshots
- *            /cluster/    the last vote, the recording log, the membership file and any rollback mark
+ *            /cluster/    the last vote, the recording log, the membership, the progress and any rollback mark
  *            /run/        mark files and error logs of the running process; the metadata copy and commit mark
  *            /raft-aside/ the last archive/, cluster/ and run/ that were set aside
  *   aeronDirectory/       the media driver's buffers
@@ -101,21 +102,23 @@ final class NodeDirectories implements AutoCloseable {
      * Bootstraps the membership of a cluster whose nodes are all in this process, if none of them has a log yet.
      *
      * @param all the directories of all its nodes
-     * @return whether all belong to one cluster, so that the nodes may vote without a status exchange
+     * @return whether all belong to one cluster and none was rolled back, so that the nodes may vote without a status exchange
      */
     static boolean confirmMembership(final List<NodeDirectories> all) {
-        if (all.stream().anyMatch(NodeDirectories::isRolledBack)) {
-            return false;
-        }
-        if (all.stream().allMatch(node -> node.membership.state() == DirectoryState.EMPTY)) {
+        if (all.stream().allMatch(node -> node.membership.state() == DirectoryState.EMPTY && !node.isRolledBack())) {
             final List<Long> initialIncarnations =
                     all.stream().map(node -> node.membership.incarnation()).toList();
             all.forEach(node -> node.storeMembership(node.membership.with(DirectoryState.MEMBER, initialIncarnations)));
         }
         final List<Long> initialIncarnations = all.get(0).membership.initialIncarnations();
-        return all.stream()
+        final boolean isOneCluster = all.stream()
                 .allMatch(node -> node.membership.state() == DirectoryState.MEMBER
                         && node.membership.initialIncarnations().equals(initialIncarnations));
+        if (isOneCluster) {
+            ProgressTracker.markRolledBack(
+                    all.stream().map(node -> node.cluster().toPath()).toList());
+        }
+        return isOneCluster && all.stream().noneMatch(NodeDirectories::isRolledBack);
     }
 
     /** Implements {@link ClusterNode#setAside}. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,36 @@ class RolledBackMemberTest {
             assertEquals(numbers(WRITES), cluster.finish());
 
             assertMajorityWaits(cluster);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aPeerThatSawTheMemberGetFurtherHasItMarked(@TempDir final Path root) throws IOException, InterruptedException {
+        try (GatewayTestCluster cluster = GatewayTestCluster.started(root, UnaryOperator.identity())) {
+            final Path snapshot = root.resolve("snapshot");
+            cluster.stop(1);
+            final ProcessBuilder copy =
+                    new ProcessBuilder("cp", "-a", cluster.directory(1).toString(), snapshot.toString());
+            assertEquals(0, copy.start().waitFor());
+            cluster.start(1);
+            cluster.awaitReady();
+            cluster.stop(2);
+            try (FencegateClient client = FencegateClient.connect(cluster.client(1))) {
+                writeNumbers(client.open(grant("orders", GRANT)), 1, WRITES, 8);
+            }
+            cluster.stop(0);
+            cluster.wipe(1);
+            Files.move(snapshot, cluster.directory(1));
+
+            // Only member 0 still has the writes.
+            cluster.start(1);
+            cluster.start(2);
+            cluster.awaitNotice("member 1 has a directory that was rolled back to an earlier state; it keeps");
+            assertEquals(NodeState.WAITING, cluster.member(2).state());
+
+            cluster.start(0);
+            assertEquals(numbers(WRITES), cluster.finish());
         }
     }
 

@@ -7,6 +7,7 @@ import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.NodeSupervisor;
 import io.fencegate.cluster.PeerProbe;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.cluster.quorum.DivergedLogException;
 import java.util.function.Supplier;
 
@@ -85,7 +86,13 @@ final class SequencerRepairs implements NodeSupervisor.Policy<HostedSequencer> {
     private void setAside(final String cause) {
         try (PeerProbe peers = new PeerProbe(config, listener)) {
             onLaunched();
-            supervisor.setAside(cause, peers::countRunning, " until it sees a majority run without it");
+            supervisor.setAside(cause, peers::countRunning, " until it sees a majority run without it" + advice());
         }
+    }
+
+    private String advice() {
+        return RollbackMark.exists(config.storage().directory().resolve("cluster"))
+                ? ": start the other nodes. If they are rolled back too, see \"Rebuild the sequencer\" in docs/recovery.md"
+                : "";
     }
 }

@@ -94,7 +94,11 @@ class UpkeepClusterTest {
 
             IoUtil.delete(cluster.config(follower).directory().toFile(), false);
             copy(early, cluster.config(follower).directory());
-            checkRefused(cluster.config(follower), "has an outdated directory that lacks log entries it acknowledged");
+            // Either of the others' messages may arrive first.
+            checkRefused(
+                    cluster.config(follower),
+                    "has (an outdated directory that lacks log entries it acknowledged|a directory that was rolled back)"
+                            + ".*; move the directory away");
 
             IoUtil.delete(cluster.config(follower).directory().toFile(), false);
             cluster.start(follower);
@@ -231,7 +235,8 @@ class UpkeepClusterTest {
                 SequencerNode.launch(config, (id, reason, why, cause) -> stops.add(reason + " " + why))) {
             Await.until(() -> !stops.isEmpty());
             assertTrue(
-                    stops.peek().startsWith("CONFIGURATION member " + config.memberId() + " " + fact), stops::toString);
+                    stops.peek().matches("CONFIGURATION member " + config.memberId() + " " + fact + ".*"),
+                    stops::toString);
             assertTrue(node.leadershipTerm() < 0);
         }
     }

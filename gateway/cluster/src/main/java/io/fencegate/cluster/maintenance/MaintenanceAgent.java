@@ -14,8 +14,13 @@ import io.fencegate.cluster.membership.MembershipTracker.Decision;
 import io.fencegate.cluster.membership.MembershipTracker.SeedGoal;
 import io.fencegate.cluster.membership.RollbackMark;
 import io.fencegate.cluster.membership.StatusExchange;
+import io.fencegate.cluster.progress.ProgressExchange;
+import io.fencegate.cluster.progress.ProgressTracker;
+import io.fencegate.cluster.progress.ProgressTracker.RaftState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.IntPredicate;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
@@ -23,9 +28,9 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Does a node's background work. It exchanges statuses with the other members, starts Raft once the node may vote, and
- * first copies the log if the node has none. It then requests snapshots, purges the log and publishes the node's
- * readiness.
+ * Does a node's background work. It exchanges statuses and progress with the other members, starts Raft once the node
+ * may vote, and first copies the log if the node has none. It then requests snapshots, purges the log and publishes the
+ * node's readiness.
  *
  * <p>Runs on the maintenance thread, except where a method states otherwise.
  */
@@ -41,6 +46,8 @@ public final class MaintenanceAgent implements Agent {
     private final ErrorHandler errorHandler;
     private final MembershipTracker members;
     private final StatusExchange exchange;
+    private final ProgressTracker progress;
+    private final ProgressExchange announcements;
     private final LocalLog localLog;
     private final ReadinessTracker tracker;
     private final SnapshotTracker snapshots;
@@ -51,7 +58,6 @@ public final class MaintenanceAgent implements Agent {
     private volatile LogPositions extent = LogPositions.EMPTY;
     private String lastReported = "";
     private boolean isRefused;
-    private boolean isRolledBack;
     private long foreignStatuses;
     private long nextReadinessCheckMs;
     private long nextTickMs;
@@ -81,7 +87,6 @@ public final class MaintenanceAgent implements Agent {
         this.control = control;
         this.errorHandler = errorHandler;
         membership = Membership.read(node.cluster());
-        isRolledBack = RollbackMark.exists(node.cluster());
         members = new MembershipTracker(
                 node.role(),
                 node.memberId(),
@@ -90,6 +95,9 @@ public final class MaintenanceAgent implements Agent {
                 node.config().logBudget());
         exchange = new StatusExchange(
                 aeron, node.memberId(), service.featureLevel(), node.endpoints(), this::onStatus, errorHandler);
+        progress = new ProgressTracker(node.cluster(), node.endpoints().size(), errorHandler);
+        progress.onMembership(membership);
+        announcements = new ProgressExchange(aeron, node.memberId(), node.endpoints(), progress::onMessage);
         localLog = new LocalLog(node.cluster().toFile(), archive);
         tracker = new ReadinessTracker(node.config());
         snapshots = new SnapshotTracker(node.config().snapshotLength());
@@ -125,10 +133,15 @@ public final class MaintenanceAgent implements Agent {
             // The client closes itself after a long pause, which unmaps the counters that are read below.
             throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
         }
-        if (isRolledBack) {
+        work += announcements.poll(nowMs);
+        if (progress.isRolledBack()) {
             // It sends no status, so the others count it as down.
-            control.onOutdated(RollbackMark.FINDING);
+            control.onOutdated(
+                    RollbackMark.FINDING + (node.config().logBudget() == 0 ? MembershipTracker.MOVE_AWAY : ""));
             return work;
+        }
+        if (progress.isResponseDue()) {
+            announcements.send(progress.announce(), nowMs);
         }
         work += exchange.poll();
         if (nowMs >= nextReadinessCheckMs) {
@@ -145,12 +158,20 @@ public final class MaintenanceAgent implements Agent {
     @Override
     public void onClose() {
         control.onTerminated();
-        CloseHelper.closeAll(logCopy, exchange, localLog, aeron);
+        CloseHelper.closeAll(this::announceLastProgress, logCopy, exchange, localLog, aeron);
     }
 
     @Override
     public String roleName() {
         return node.role() + "-upkeep";
+    }
+
+    /** The media driver sends the message while the node's other components close. */
+    private void announceLastProgress() {
+        progress.onClose();
+        if (!aeron.isClosed()) {
+            announcements.send(progress.announce(), clock.time());
+        }
     }
 
     private void onStatus(final MemberStatus status) {
@@ -188,6 +209,10 @@ public final class MaintenanceAgent implements Agent {
         extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
         final MemberStatus own = status();
         exchange.send(own);
+        progress.onTick(
+                nowMs,
+                consensus == null ? null : new RaftState(extent.end(), localLog.lastTermId(), own.candidateTermId()));
+        announcements.send(progress.announce(), nowMs);
         counters.publish(extent, snapshots.failures(), members.activeMembers(nowMs));
         counters.publishErrors(control.errors(), exchange.refused() + foreignStatuses);
         if (consensus == null) {
@@ -229,15 +254,15 @@ public final class MaintenanceAgent implements Agent {
         }
         final Decision decision = members.decide(nowMs, own);
         switch (decision.step()) {
-            case BOOTSTRAP -> storeMembership(DirectoryState.MEMBER, decision);
+            case BOOTSTRAP -> storeMembership(DirectoryState.MEMBER, decision.initialIncarnations());
             case SEED -> {
-                storeMembership(DirectoryState.SEEDING, decision);
+                storeMembership(DirectoryState.SEEDING, decision.initialIncarnations());
                 logCopy = new LogCopy(control.startCopy(), aeron.countersReader());
                 publishReadiness(NodeState.SEEDING);
             }
             case AWAIT_SEED -> publishReadiness(NodeState.SEEDING);
             case WAIT -> publishReadiness(NodeState.WAITING);
-            case START -> start();
+            case START -> startIfCompared(nowMs);
             case REFUSE -> {
                 isRefused = true;
                 control.onRefused(decision.message());
@@ -254,8 +279,9 @@ public final class MaintenanceAgent implements Agent {
         return 1;
     }
 
-    private void storeMembership(final DirectoryState state, final Decision decision) {
-        membership = membership.with(state, decision.initialIncarnations());
+    private void storeMembership(final DirectoryState state, final List<Long> initialIncarnations) {
+        membership = membership.with(state, initialIncarnations);
+        progress.onMembership(membership);
         membership.write(node.cluster());
     }
 
@@ -279,8 +305,7 @@ public final class MaintenanceAgent implements Agent {
         logCopy.close();
         logCopy = null;
         forbidVotes(goal.candidateTermId());
-        membership = membership.with(DirectoryState.MEMBER, membership.initialIncarnations());
-        membership.write(node.cluster());
+        storeMembership(DirectoryState.MEMBER, membership.initialIncarnations());
         report("has copied the log: logEnd=" + goal.logEnd());
         return 1;
     }
@@ -294,9 +319,11 @@ public final class MaintenanceAgent implements Agent {
         }
     }
 
-    private void start() {
-        onStarted(control.startConsensus());
-        report("");
+    private void startIfCompared(final long nowMs) {
+        final IntPredicate isPeer = member -> members.isPeer(member, nowMs, membership.initialIncarnations());
+        if (progress.mayStart(nowMs, isPeer, exchange::announcesProgress)) {
+            onStarted(control.startConsensus());
+        }
     }
 
     private int requestSnapshotIfDue(final long nowMs, final boolean isUnderWay) {

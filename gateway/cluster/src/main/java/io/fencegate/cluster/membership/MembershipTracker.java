@@ -59,6 +59,10 @@ public final class MembershipTracker {
      */
     public record SeedGoal(long logEnd, long candidateTermId) {}
 
+    /** Ends the message of a node that has no log budget, and so does not replace its directory by itself. */
+    public static final String MOVE_AWAY =
+            "; move the directory away so that the node copies the log from the other members";
+
     private static final int NO_MEMBER = -1;
 
     private final String role;
@@ -120,7 +124,12 @@ public final class MembershipTracker {
 
     /** Returns false while any other member is silent, has no log or belongs to another cluster. */
     public boolean isComplete(final long nowMs, final List<Long> initialIncarnations) {
-        return others().allMatch(i -> isActive(i, nowMs) && belongsTo(i, initialIncarnations));
+        return others().allMatch(i -> isPeer(i, nowMs, initialIncarnations));
+    }
+
+    /** Returns whether another member is not silent, and has a directory that belongs to this cluster. */
+    public boolean isPeer(final int member, final long nowMs, final List<Long> initialIncarnations) {
+        return isActive(member, nowMs) && belongsTo(member, initialIncarnations);
     }
 
     /** Returns the next step for this member, which has not started Raft. {@code own} is its status. */
@@ -287,14 +296,13 @@ public final class MembershipTracker {
         final String positions = "logEnd=" + own.log().end() + " logStartOfMember" + purger + "="
                 + statuses[purger].log().start();
         return logBudget == 0
-                ? "has an outdated directory that lacks log entries it acknowledged: " + positions
-                        + "; move the directory away so that the node copies the log from the other members"
+                ? "has an outdated directory that lacks log entries it acknowledged: " + positions + MOVE_AWAY
                 : "has an outdated directory that lacks log entries the other members have purged: " + positions;
     }
 
     /** Returns the other members of this cluster that are not silent. */
     private IntStream peers(final long nowMs, final List<Long> initialIncarnations) {
-        return others().filter(i -> isActive(i, nowMs) && belongsTo(i, initialIncarnations));
+        return others().filter(i -> isPeer(i, nowMs, initialIncarnations));
     }
 
     private Decision decideEmpty(final long nowMs, final MemberStatus own) {

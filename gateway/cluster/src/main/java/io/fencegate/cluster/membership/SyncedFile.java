@@ -9,11 +9,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /** Replaces the small files of a node's {@code cluster/} directory. Only one thread may write each file. */
-final class SyncedFile {
+public final class SyncedFile {
     private SyncedFile() {}
 
     /** Atomically and durably replaces a file. Its directory is created if it is missing. */
-    static void replace(final Path file, final byte[] content) throws IOException {
+    public static void replace(final Path file, final byte[] content) throws IOException {
         final Path directory = file.toAbsolutePath().getParent();
         final Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.createDirectories(directory);
@@ -30,8 +30,9 @@ final class SyncedFile {
         sync(directory.getParent());
     }
 
-    private static void sync(final Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    /** Makes a file's content, or a directory's entries, durable. */
+    public static void sync(final Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -6,7 +6,7 @@ import io.aeron.exceptions.RegistrationException;
 import org.agrona.DirectBuffer;
 
 /** A publication to one member. It never waits: a message that cannot be sent now is dropped. One thread. */
-final class PeerStream {
+public final class PeerStream {
     private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=";
     private static final long RETRY_MS = 1000;
 
@@ -17,18 +17,20 @@ final class PeerStream {
     private long retryMs;
     private ExclusivePublication publication;
 
-    PeerStream(final Aeron aeron, final String endpoint, final int streamId) {
+    /** Creates the stream without adding its publication. */
+    public PeerStream(final Aeron aeron, final String endpoint, final int streamId) {
         this.aeron = aeron;
         this.endpoint = endpoint;
         this.streamId = streamId;
     }
 
-    boolean trySend(final DirectBuffer message, final int length, final long nowMs) {
+    /** Returns whether the message was offered successfully. */
+    public boolean trySend(final DirectBuffer message, final int length, final long nowMs) {
         return isAdded(nowMs) && publication.offer(message, 0, length) > 0;
     }
 
     /** Takes a step towards adding the publication, so that it is connected before it is needed. */
-    boolean isAdded(final long nowMs) {
+    public boolean isAdded(final long nowMs) {
         if (publication == null && nowMs >= retryMs) {
             try {
                 if (registrationId == Aeron.NULL_VALUE) {
