@@ -10,6 +10,7 @@ import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
+import io.fencegate.verification.simulator.replica.VolumeSnapshot;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Agenda;
 import io.fencegate.verification.simulator.world.Chance;
@@ -26,6 +27,8 @@ import java.util.List;
 record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance, FaultTally tally, History history)
         implements Deployment {
     private static final long SUCCESSOR_SERVES_MAX_NS = 1_500_000_000L;
+    private static final long LAG_AFTER_NS = 1_500_000_000L;
+    private static final long LAG_NS = 1_200_000_000L;
 
     @Override
     public List<? extends Actor> processes() {
@@ -50,6 +53,7 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
             case KILL_GATEWAY_MIDWAY -> member.dieAfter((int) amount);
             case KILL_MEMBERS -> killAll(isVariant, amount);
             case LOSE_DIRECTORY -> wipe(member, amount);
+            case ROLL_BACK_MEMBER -> rollBackLater(leader, amount);
             case ISOLATE_LEADER -> cluster.links().isolate(leader.id(), amount);
             case MUTE_LEADER -> cluster.links().mute(leader.id(), amount);
             case MUTE_SUCCESSOR ->
@@ -122,6 +126,22 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
             kill(member, false, downNs);
             member.wipe();
         }
+    }
+
+    /** With the leader down, the rolled-back member and one that has lagged would elect a leader that lacks entries. */
+    private void rollBackLater(final SimulatedMember leader, final long leaderDownNs) {
+        final List<SimulatedMember> members = cluster.members();
+        final SimulatedMember member = members.get((leader.id() + 1) % members.size());
+        final VolumeSnapshot snapshot = cluster.snapshotVolume(member);
+        agenda.after(LAG_AFTER_NS, () -> cluster.links().isolate((leader.id() + 2) % members.size(), LAG_NS));
+        agenda.after(LAG_AFTER_NS + LAG_NS, () -> {
+            if (cluster.mayPutBack(member, snapshot)) {
+                tally.count(FaultKind.MEMBER_ROLLED_BACK);
+                kill(leader, false, leaderDownNs);
+                kill(member, false, 0);
+                member.putBack(snapshot);
+            }
+        });
     }
 
     /** One disk runs out at once. If all fill up, they are low on space first. */

@@ -23,6 +23,12 @@ final class ReplicationControls {
                     300,
                     Patch.body(STATE + "LeaderRules", "onRequests", "{ }")),
             Control.replicated(
+                    "a rolled-back member ignores what its peers remember",
+                    "S5",
+                    3,
+                    300,
+                    Patch.body("io.fencegate.cluster.rules.RollbackRule", "isRolledBack", "{ return false; }")),
+            Control.replicated(
                     "a member with a full disk drops a committed record",
                     "STATE",
                     45,

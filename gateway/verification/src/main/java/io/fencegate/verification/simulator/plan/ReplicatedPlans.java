@@ -46,6 +46,9 @@ public final class ReplicatedPlans {
         for (int i = chance.below(3); i > 0; i--) {
             addFailover(chance.between(2 * SECOND_NS, endNs), chance, stimuli);
         }
+        if (Math.floorMod(seed, 10) == 3) {
+            addRollback(chance.between(SECOND_NS, endNs), chance, stimuli);
+        }
         LogPlans.add(seed, true, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
@@ -72,11 +75,21 @@ public final class ReplicatedPlans {
         stimuli.add(draw(StimulusKind.READ, atNs + 4 * SECOND_NS, chance));
     }
 
+    /** The members see each other's logs grow after the snapshot, and again while one of them is cut off. */
+    private static void addRollback(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
+        stimuli.add(draw(StimulusKind.ROLL_BACK_MEMBER, atNs, chance));
+        for (int i = 0; i < 6; i++) {
+            stimuli.add(new Stimulus(atNs + i * SECOND_NS / 2, StimulusKind.BURST, 0, 0, 2));
+        }
+        stimuli.add(new Stimulus(atNs + 5 * SECOND_NS, StimulusKind.BURST, 0, 0, 2));
+    }
+
     private static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
         final long amount = switch (kind) {
             case BURST -> chance.between(1, 4);
             case ISOLATE_LEADER, MUTE_LEADER, MUTE_SUCCESSOR, SPLIT_MEMBERS, FILL_DISK ->
                 chance.between(SECOND_NS / 2, 4 * SECOND_NS);
+            case ROLL_BACK_MEMBER -> chance.between(SECOND_NS, 3 * SECOND_NS);
             default -> Plan.amount(kind, chance);
         };
         return new Stimulus(atNs, kind, chance.below(ARGUMENT_BOUND), chance.below(ARGUMENT_BOUND), amount);

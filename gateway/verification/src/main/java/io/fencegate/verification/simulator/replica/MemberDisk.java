@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.cluster.rules.Progress;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.replica.state.ReplicaJournal;
 import io.fencegate.replica.state.UnfitMemberException;
@@ -14,8 +15,12 @@ final class MemberDisk implements ReplicaJournal {
     private static final int SPARE_LENGTH = 500;
 
     private final MemberContext context;
-    private RaftLog log = new RaftLog();
+    private RaftLog log;
     private SimulatedJournal journal = new SimulatedJournal();
+    private Progress progress;
+    private long incarnations;
+    private boolean isPutBack;
+    private boolean isMarked;
     private boolean isLogRejected;
     private boolean isJournalRejected;
     private boolean isNumberedAtStart = true;
@@ -26,6 +31,7 @@ final class MemberDisk implements ReplicaJournal {
 
     MemberDisk(final MemberContext context) {
         this.context = context;
+        log(new RaftLog());
     }
 
     /** The Raft directory, or null if it is lost or set aside. */
@@ -35,7 +41,40 @@ final class MemberDisk implements ReplicaJournal {
 
     void log(final RaftLog replacement) {
         log = replacement;
+        progress = Progress.initial(++incarnations, context.settings().members());
+        isPutBack = false;
+        isMarked = false;
         isLogRejected = false;
+    }
+
+    Progress progress() {
+        return progress;
+    }
+
+    void progress(final Progress updated) {
+        progress = updated;
+    }
+
+    void putBack(final VolumeSnapshot snapshot) {
+        snapshot.copyTo(this);
+        isPutBack = true;
+    }
+
+    /** Whether the log is a snapshot's. Only the simulator knows that. */
+    boolean isPutBack() {
+        return isPutBack;
+    }
+
+    /** Rejects the log, also for later processes. */
+    void markRolledBack() {
+        if (!isPutBack) {
+            throw new IllegalStateException("an intact log was marked as rolled back: " + progress);
+        }
+        isMarked = true;
+    }
+
+    boolean isMarked() {
+        return isMarked;
     }
 
     /** The journal, or null if it is lost or set aside. */
@@ -54,7 +93,7 @@ final class MemberDisk implements ReplicaJournal {
     }
 
     boolean isLogRejected() {
-        return isLogRejected;
+        return isLogRejected || isMarked;
     }
 
     /** Marks the journal as wrong. It stays on the disk until a copy replaces it. */

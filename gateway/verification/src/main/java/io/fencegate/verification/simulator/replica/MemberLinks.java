@@ -69,6 +69,10 @@ public final class MemberLinks {
         cutUntilNs = 0;
     }
 
+    boolean isHealed() {
+        return isHealed;
+    }
+
     void onElected(final int member) {
         final long durationNs = successorMutedNs;
         successorMutedNs = 0;

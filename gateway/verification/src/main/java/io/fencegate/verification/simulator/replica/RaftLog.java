@@ -38,6 +38,18 @@ final class RaftLog {
         return copy;
     }
 
+    /** What a snapshot of the volume holds. */
+    RaftLog duplicate() {
+        final RaftLog copy = new RaftLog();
+        copy.entries.addAll(entries);
+        copy.snapshots.clear();
+        copy.snapshots.addAll(snapshots);
+        copy.start = start;
+        copy.term = term;
+        copy.voteTerm = voteTerm;
+        return copy;
+    }
+
     List<RaftEntry> entries() {
         return entries;
     }

@@ -86,6 +86,9 @@ public final class ReplicaCluster {
      * @return true if a majority remains that has a journal, and a log that the purges have not left behind
      */
     public boolean mayLose(final SimulatedMember lost) {
+        if (members.stream().anyMatch(member -> member.disk().isPutBack())) {
+            return false;
+        }
         final List<MemberDisk> disks = members.stream()
                 .map(SimulatedMember::disk)
                 .filter(disk -> disk.log() != null && !disk.isLogRejected())
@@ -97,6 +100,22 @@ public final class ReplicaCluster {
                 .filter(disk -> reaches(disk.log(), purged, disks))
                 .count();
         return intact >= context.settings().majority();
+    }
+
+    /** Copies a member's disk. */
+    public VolumeSnapshot snapshotVolume(final SimulatedMember member) {
+        members.forEach(each -> each.progress().awaitMajorityAtStart());
+        return new VolumeSnapshot(member.disk());
+    }
+
+    /** Returns whether the fault model allows a rollback: the disk may be lost, and every peer has seen it get further. */
+    public boolean mayPutBack(final SimulatedMember member, final VolumeSnapshot snapshot) {
+        return !links().isHealed()
+                && mayLose(member)
+                && members.stream()
+                        .filter(peer -> peer != member)
+                        .allMatch(peer -> snapshot.isOlderThan(
+                                peer.disk().progress().memories().get(member.id())));
     }
 
     /** {@return why the members are not all up with one leader, equal journals and final offsets, or null if they are} */

@@ -28,6 +28,7 @@ public final class SimulatedMember extends Actor {
     private final int id;
     private final MemberDisk disk;
     private final Seeding seeding;
+    private final ProgressWatch progress;
     private final FrontEnd frontEnd;
     private SimulatedConsensus consensus;
     private MemberService service;
@@ -40,6 +41,7 @@ public final class SimulatedMember extends Actor {
         this.id = id;
         disk = new MemberDisk(context);
         seeding = new Seeding(context, id, disk, members);
+        progress = new ProgressWatch(context, id, disk, members);
         frontEnd = new FrontEnd(context.gateway(), context.chance(), new Hosting());
     }
 
@@ -95,6 +97,11 @@ public final class SimulatedMember extends Actor {
         disk.journal(null);
     }
 
+    /** Puts the log and the journal back to a snapshot. The process must be down. */
+    public void putBack(final VolumeSnapshot snapshot) {
+        disk.putBack(snapshot);
+    }
+
     /** Makes the disk low on space. @param fullAfterNs when it is full @param durationNs when space is freed */
     public void fillDisk(final long fullAfterNs, final long durationNs) {
         disk.fill(fullAfterNs, durationNs);
@@ -142,6 +149,10 @@ public final class SimulatedMember extends Actor {
         return disk;
     }
 
+    ProgressWatch progress() {
+        return progress;
+    }
+
     /** Whether the process is up, with a log and a journal. */
     boolean isOpen() {
         return service != null;
@@ -186,6 +197,7 @@ public final class SimulatedMember extends Actor {
     @Override
     protected void onStart() {
         frontEnd.start(clockNs());
+        progress.onStart();
         openAtNs = nowNs() + context.chance().between(0, context.gateway().recoveryNs() / 4);
     }
 
@@ -204,6 +216,11 @@ public final class SimulatedMember extends Actor {
     @Override
     protected void turn() {
         try {
+            progress.poll(isOpen());
+            if (isOpen() && disk.isMarked()) {
+                restart(FaultKind.LOG_OUTDATED);
+                return;
+            }
             openIfDue();
             if (takeMessages()) {
                 doWork();
@@ -228,7 +245,7 @@ public final class SimulatedMember extends Actor {
     }
 
     private void openIfDue() {
-        if (!isOpen() && nowNs() >= openAtNs && seeding.tryComplete()) {
+        if (!isOpen() && nowNs() >= openAtNs && seeding.tryComplete() && progress.mayStart()) {
             consensus = new SimulatedConsensus(context, id, disk.log(), clockNs());
             service = new MemberService(context, id, disk, consensus, frontEnd);
             service.open();
