@@ -38,10 +38,13 @@ record RaftDirectoryRepair(MemberConfig config, NodeSupervisor<HostedReplica> su
     }
 
     private String lastResort() {
+        if (!RollbackMark.exists(cluster())) {
+            return "If they are damaged too, see \"Recover from the loss of a majority\" in docs/recovery.md";
+        }
         final String given = RollbackMark.advice(cluster());
         return given.isEmpty()
-                ? "If they are " + (RollbackMark.exists(cluster()) ? "rolled back" : "damaged")
-                        + " too, see \"Recover from the loss of a majority\" in docs/replication.md"
+                ? "If a majority was rolled back or lost, stop all members and run this for the one with the longest"
+                        + " journal: fencegate init --node I --replace"
                 : given;
     }
 
