@@ -1,0 +1,246 @@
+package io.fencegate.core.checkin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.JournalRegistry;
+import io.fencegate.core.registry.RegistryAction;
+import io.fencegate.core.registry.Stamp;
+import io.fencegate.core.registry.Standing;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Which directories are accepted. Unless a test says otherwise, the registered journal has ID 1 and floor 10, and has
+ * reported stamp 5 and fence 50. A result is the objection, or {@code accepted} or {@code replaces}, followed by
+ * {@code if silent} if no other server may be checking in.
+ */
+class CheckInRulesTest {
+    private static final JournalEntry REGISTERED = journal(1, 10, "here");
+    private static final long FENCE = 50;
+
+    private JournalRegistry registry;
+
+    @BeforeEach
+    void register() {
+        rebuild();
+        report(REGISTERED, 0, 5);
+    }
+
+    /** A negative stamp has the same count, and another nonce. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                                  role,     confirmed, pending, fence, intent, result
+        "a restart,                               SINGLE,    5,  0, 50, NONE,    accepted if silent",
+        "a report that did not arrive,            SINGLE,    5,  6, 50, NONE,    accepted if silent",
+        "a response that did not arrive,          SINGLE,    4,  5, 50, NONE,    accepted if silent",
+        "power loss took an unsynced fence,       SINGLE,    4,  5, 40, NONE,    accepted if silent",
+        "the sequencer was rolled back,           SINGLE,    7,  8, 70, NONE,    accepted if silent",
+        "a rollback,                              SINGLE,    4,  0, 50, NONE,    ROLLED_BACK",
+        "a rollback to before the first report,   SINGLE,    0,  0, 50, NONE,    ROLLED_BACK",
+        "a copy that lost the race,               SINGLE,    4, -5, 50, NONE,    ROLLED_BACK",
+        "a copy with the same count,              SINGLE,   -5,  0, 50, NONE,    ROLLED_BACK",
+        "init after a rollback,                   SINGLE,    4,  0, 50, REPLACE, ROLLED_BACK",
+        "floor 0 with the highest fence,          SINGLE,    4,  0, 50, INTACT,  accepted if silent",
+        "floor 0 without it,                      SINGLE,    4,  0, 49, INTACT,  ROLLED_BACK",
+        "a member that lags,                      MEMBER,    5,  0, 20, NONE,    accepted if silent",
+        "a member that was rolled back,           MEMBER,    4,  0, 50, NONE,    ROLLED_BACK",
+        "floor 0 for such a member,               MEMBER,    4,  0, 50, INTACT,  ROLLED_BACK",
+        "an import,                               IMPORTED,  5,  0, 50, NONE,    accepted if silent",
+        "an import of a member that lagged,       IMPORTED,  5,  0, 49, NONE,    FLOOR_TOO_LOW",
+    })
+    void comparesTheStampsOfTheRegisteredJournal(final ArgumentsAccessor row) {
+        final CheckInState state =
+                state(REGISTERED, row.getLong(2), row.getLong(3)).with(row.get(5, Intent.class));
+
+        assertEquals(
+                row.getString(6), decide(server(row.get(1, Server.Role.class), REGISTERED), state, row.getLong(4)));
+    }
+
+    /** The stamp is one of the journal itself. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                                  ID, floor, location, stamp, intent, is floor given, result
+        "a second gateway,                        2, 10, there, 0, REPLACE, false, TAKEN",
+        "a journal that was replaced,             1,  9, here,  9, NONE,    false, TAKEN",
+        "a restore in place,                      1, 50, here,  0, NONE,    false, replaces if silent",
+        "a restore elsewhere,                     1, 50, there, 0, NONE,    false, UNREGISTERED",
+        "its init,                                1, 50, there, 0, REPLACE, false, replaces",
+        "a start with a floor,                    2, 50, there, 0, NONE,    true,  replaces if silent",
+        "a floor below a reported fence,          1, 49, here,  0, REPLACE, true,  FLOOR_TOO_LOW",
+        "a successor that the sequencer has lost, 1, 50, there, 3, NONE,    false, replaces",
+        "one that lacks a later fence,            1, 49, there, 3, NONE,    false, FLOOR_TOO_LOW",
+    })
+    void decidesAboutAnotherJournal(final ArgumentsAccessor row) {
+        final JournalEntry journal = journal(row.getLong(1), row.getLong(2), row.getString(3));
+        final Server server = new Server(Server.Role.SINGLE, 0, journal, journal.floor(), 1, row.getBoolean(6));
+        final CheckInState state = state(journal, row.getLong(4), 0).with(row.get(5, Intent.class));
+
+        assertEquals(row.getString(7), decide(server, state, 0));
+    }
+
+    /** The directory has stamp 5, so it matches a sequencer that was rolled back to it. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // objection,   the stamp matches, the sequencer is behind, it was rebuilt, the entry was forgotten
+        "ROLLED_BACK,   ROLLED_BACK,        ROLLED_BACK,   ROLLED_BACK,   ROLLED_BACK",
+        "FLOOR_TOO_LOW, FLOOR_TOO_LOW,      FLOOR_TOO_LOW, FLOOR_TOO_LOW, FLOOR_TOO_LOW",
+        "TAKEN,         TAKEN,              TAKEN,         TAKEN,         accepted",
+        "OVERLAP,       OVERLAP,            OVERLAP,       OVERLAP,       accepted",
+        "IN_USE,        accepted if silent, IN_USE,        IN_USE,        accepted",
+        "UNREGISTERED,  accepted if silent, UNREGISTERED,  UNREGISTERED,  accepted",
+    })
+    void aRefusalOutlivesItsEvidence(
+            final Objection objection,
+            final String matching,
+            final String behind,
+            final String rebuilt,
+            final String forgotten) {
+        final Server server = server(Server.Role.SINGLE, REGISTERED);
+        final CheckInState state = state(REGISTERED, 5, 0).refused(new Refusal(objection, 60));
+        assertEquals(matching, decide(server, state, FENCE));
+
+        rebuild();
+        assertEquals(rebuilt, decide(server, state, FENCE));
+
+        report(REGISTERED, 0, 2);
+        assertEquals(behind, decide(server, state, FENCE));
+
+        registry.change(new JournalChange(RegistryAction.FORGET, REGISTERED), true);
+        assertEquals(forgotten, decide(server, state, FENCE));
+    }
+
+    @Test
+    void onlyTheFloorThatARefusalNamesEndsIt() {
+        final CheckInState rolledBack = state(REGISTERED, 4, 0);
+        final Server server = server(Server.Role.SINGLE, REGISTERED);
+        final Refusal refusal = assertInstanceOf(
+                        Decision.Refused.class, CheckInRules.decide(server, rolledBack, look(server), () -> 0))
+                .refusal();
+        assertEquals(new Refusal(Objection.ROLLED_BACK, FENCE), refusal);
+        final CheckInState refused = rolledBack.refused(refusal);
+        rebuild();
+
+        assertEquals("ROLLED_BACK", decide(server(Server.Role.SINGLE, journal(1, FENCE - 1, "here")), refused, 0));
+        assertEquals("accepted", decide(server(Server.Role.SINGLE, journal(1, FENCE, "here")), refused, 0));
+    }
+
+    @Test
+    void aCurrentJournalMayGetAFloorBelowItsFences() {
+        final Server raised = server(Server.Role.SINGLE, journal(1, 20, "here"));
+
+        assertEquals("replaces if silent", decide(raised, state(REGISTERED, 5, 0), FENCE));
+        assertEquals("FLOOR_TOO_LOW", decide(raised, state(REGISTERED, 4, 0), FENCE));
+    }
+
+    @Test
+    void aRegisteredReplacementMustStillCoverWhatItsPredecessorReported() {
+        final JournalEntry restored = journal(1, 20, "here");
+        registry.change(new JournalChange(RegistryAction.ADOPT, restored), true);
+        final Server server = server(Server.Role.SINGLE, restored);
+
+        assertEquals("FLOOR_TOO_LOW", decide(server, CheckInState.initial(0), FENCE - 1));
+        assertEquals("accepted if silent", decide(server, CheckInState.initial(0), FENCE));
+    }
+
+    @Test
+    void aRestartDoesNotReadTheFences() {
+        final Server server = server(Server.Role.SINGLE, REGISTERED);
+
+        assertInstanceOf(
+                Decision.Accepted.class,
+                CheckInRules.decide(server, state(REGISTERED, 5, 0), look(server), () -> fail("read")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a split's child,          1, 5, accepted if silent",
+        "one of an older state,    1, 4, ROLLED_BACK",
+        "a part of another journal, 2, 0, OVERLAP",
+    })
+    void decidesAboutAPartOfThePartition(final String name, final long id, final long stamp, final String result) {
+        final JournalEntry part = new JournalEntry(new Partition(1, 2), id, 10, 0, "there");
+
+        assertEquals(result, decide(server(Server.Role.SINGLE, part), state(part, stamp, 0), 0));
+    }
+
+    @Test
+    void eachMemberHasItsOwnStampAndOneThatReseedsTakesItOver() {
+        final JournalEntry cluster = new JournalEntry(Partition.WHOLE, 1, 10, 77, "members");
+        report(cluster, 1, 9);
+        // Its copy of the journal enforces the floor, but does not say that an operator gave it.
+        final Server member =
+                new Server(Server.Role.MEMBER, 1, new JournalEntry(Partition.WHOLE, 1, 0, 77, "members"), 10, 1, false);
+        final CheckInState current = new CheckInState(1, 10, 1, stamp(9), Stamp.NONE, 0, Intent.NONE, null);
+        final CheckInState older = current.withStamps(stamp(5), Stamp.NONE);
+
+        assertEquals("accepted if silent", decide(member, current, 0));
+        assertEquals("ROLLED_BACK", decide(member, older, 0));
+        final CheckInState marked =
+                older.refused(new Refusal(Objection.ROLLED_BACK, FENCE)).with(Intent.RESEED);
+        assertEquals(
+                new Decision.Accepted(cluster, current, false, false),
+                CheckInRules.decide(member, marked, look(member), () -> 0));
+    }
+
+    @Test
+    void aClusterMayChooseAnotherJournalOnlyUntilOneHasReported() {
+        final JournalEntry first = new JournalEntry(Partition.WHOLE, 1, 0, 77, "members");
+        final Server other = server(Server.Role.MEMBER, new JournalEntry(Partition.WHOLE, 2, 0, 77, "members"));
+        rebuild();
+        registry.change(new JournalChange(RegistryAction.CREATE, first), true);
+        assertEquals("replaces", decide(other, CheckInState.initial(0), 0));
+
+        report(first, 1, 1);
+        assertEquals("TAKEN", decide(other, CheckInState.initial(0), 0));
+    }
+
+    private void rebuild() {
+        registry = new JournalRegistry();
+        registry.enableCheckIns();
+    }
+
+    private void report(final JournalEntry journal, final int member, final long count) {
+        registry.checkIn(
+                new CheckIn(CheckIn.Kind.REPORT, journal, member, Stamp.NONE, stamp(count), 1, 0, FENCE, 0, false),
+                100,
+                1);
+    }
+
+    private Standing look(final Server server) {
+        return registry.checkIn(CheckIn.look(server.journal()), 100, 1);
+    }
+
+    private String decide(final Server server, final CheckInState state, final long fence) {
+        final Decision decision = CheckInRules.decide(server, state, look(server), () -> fence);
+        if (decision instanceof Decision.Accepted accepted) {
+            return (accepted.replaces() ? "replaces" : "accepted") + (accepted.needsSilence() ? " if silent" : "");
+        }
+        return ((Decision.Refused) decision).refusal().objection().name();
+    }
+
+    private static JournalEntry journal(final long id, final long floor, final String location) {
+        return new JournalEntry(Partition.WHOLE, id, floor, 0, location);
+    }
+
+    private static Server server(final Server.Role role, final JournalEntry journal) {
+        return new Server(role, 0, journal, journal.floor(), 1, false);
+    }
+
+    private static CheckInState state(final JournalEntry journal, final long confirmed, final long pending) {
+        return new CheckInState(
+                journal.journalId(), journal.floor(), 0, stamp(confirmed), stamp(pending), 0, Intent.NONE, null);
+    }
+
+    private static Stamp stamp(final long number) {
+        return new Stamp(Math.abs(number), number);
+    }
+}
