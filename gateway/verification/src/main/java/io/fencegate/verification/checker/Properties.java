@@ -53,11 +53,21 @@ public final class Properties {
      * @throws IllegalArgumentException if a call ends that never began, or begins twice
      */
     public static Findings check(final History history, final long boundNs) {
-        final Findings findings = new Findings();
+        return check(history, boundNs, new Findings());
+    }
+
+    /** Like {@link #check(History, long)}, but adds to earlier findings, and returns them. */
+    public static Findings check(final History history, final long boundNs, final Findings findings) {
         final Scene scene = Scene.of(history);
         final List<Checker> checkers = safety(scene, findings);
         checkers.add(new Liveness(scene, boundNs, findings));
         Calls.tell(history, checkers);
+        return findings;
+    }
+
+    /** Checks only S2 and one lease at a time, for a history whose gateways do not share one journal. */
+    public static Findings checkGrants(final History history, final Findings findings) {
+        Calls.tell(history, List.of(new GrantOrder(findings), new Exclusion(Scene.of(history), findings)));
         return findings;
     }
 

@@ -89,6 +89,8 @@ public enum EventKind {
     FAULT,
     /** Faults have stopped: from here on things are to get well. */
     HEALED,
+    /** What came of a gateway's check-in: word, token (a floor). It is for the reader, and no checker uses it. */
+    CHECKED_IN,
 
     /** A journal was read to its end when all was over: what follows of this actor is all that it holds. */
     JOURNAL_READ,

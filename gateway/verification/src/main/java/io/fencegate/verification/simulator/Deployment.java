@@ -11,6 +11,16 @@ interface Deployment {
     /** The processes to which clients connect. */
     List<? extends Actor> processes();
 
+    /** The processes' own clients of the sequencer, whose links fail separately. */
+    default List<? extends Actor> sequencerClients() {
+        return List.of();
+    }
+
+    /** Starts the gateway for the first time. */
+    default void start() {
+        processes().forEach(Actor::start);
+    }
+
     /** The process that a fault hits. */
     Actor target(Stimulus stimulus);
 

@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator;
 
+import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.world.FaultTally;
@@ -13,5 +14,7 @@ import io.fencegate.verification.simulator.world.FaultTally;
  * @param virtualNs how long the world lived
  * @param broken what must never happen and is no matter of a history: a process that stopped itself, nodes that disagree;
  *     null if nothing did
+ * @param findings of the checks that need more than the history, and were made during the run
  */
-public record Outcome(Plan plan, History history, FaultTally faults, long virtualNs, String broken) {}
+public record Outcome(
+        Plan plan, History history, FaultTally faults, long virtualNs, String broken, Findings findings) {}

@@ -5,10 +5,13 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.Token;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.checkin.CheckInChecker;
+import io.fencegate.verification.simulator.checkin.SiteContext;
 import io.fencegate.verification.simulator.client.ClientWorld;
 import io.fencegate.verification.simulator.client.InitClient;
 import io.fencegate.verification.simulator.client.KeyOperator;
@@ -67,6 +70,7 @@ public final class Simulation {
     private final Chance releaseDelays;
     private final Agenda agenda = new Agenda();
     private final FaultTally tally = new FaultTally();
+    private final Findings findings = new Findings();
     private final History history;
     private final Network network;
     private final Deployment gateway;
@@ -120,6 +124,11 @@ public final class Simulation {
             }
             return new ReplicatedDeployment(members, agenda, chance, tally, history);
         }
+        if (settings.cluster().hasCheckIns()) {
+            final CheckInChecker checker = new CheckInChecker(agenda, tally, findings);
+            return new RollbackDeployment(
+                    new SiteContext(agenda, network, this::nodes, settings, checker, tally, history), own);
+        }
         final SimulatedGateway single = new SimulatedGateway(agenda, ofGateway, own, tally, history);
         return new SingleDeployment(single, agenda, chance, tally, history);
     }
@@ -144,7 +153,7 @@ public final class Simulation {
         try {
             live();
         } catch (final RuntimeException escaped) {
-            return new Outcome(plan, history, tally, agenda.nowNs(), "an exception escaped: " + escaped);
+            return new Outcome(plan, history, tally, agenda.nowNs(), "an exception escaped: " + escaped, findings);
         }
         String broken = brokenState();
         if (gateway.failure() == null && gateway.unsettled() == null) {
@@ -154,11 +163,11 @@ public final class Simulation {
                 broken = "nobody can read the journal to its end: " + corrupt.getMessage();
             }
         }
-        return new Outcome(plan, history, tally, agenda.nowNs(), broken);
+        return new Outcome(plan, history, tally, agenda.nowNs(), broken, findings);
     }
 
     private void live() {
-        gateway.processes().forEach(Actor::start);
+        gateway.start();
         stranger.start();
         operator.start();
         inits.forEach(Actor::start);
@@ -251,6 +260,9 @@ public final class Simulation {
             case CHANGE_TERM -> cluster.changeTerm();
             case LOSE_SUFFIX -> cluster.loseSuffix((int) amount);
             case AMNESIA -> cluster.forgetAll();
+            case SAVE_SEQUENCER -> cluster.saveVolumes();
+            case ROLL_BACK_SEQUENCER -> cluster.rollBack();
+            case HAND_OVER -> handOver(client, resource);
             case SNAPSHOT -> cluster.takeSnapshot();
             case CUT, LIMP -> disturb(stimulus);
             case CUT_OFF -> cutOff(processes().get(stimulus.who() % processes().size()), amount);
@@ -269,6 +281,11 @@ public final class Simulation {
             case READ_FROM -> client.readFromAnyOffset(resource);
             default -> gateway.inject(stimulus);
         }
+    }
+
+    private void handOver(final SimulatedClient successor, final String resource) {
+        clients.stream().filter(client -> client != successor).forEach(client -> client.release(resource, 0));
+        successor.acquire(resource, settings.ttlMs(), settings.ttlMs());
     }
 
     private void useLog(final String resource, final LogTask task) {
@@ -290,6 +307,10 @@ public final class Simulation {
     /** A gateway looks for keys once a second. */
     private void onKeysChanged() {
         agenda.after(chance.between(0, KEYS_LOOKED_FOR_NS), gateway::lookForKeys);
+    }
+
+    private List<Actor> nodes() {
+        return cluster.nodes();
     }
 
     private Actor node(final Stimulus stimulus) {
@@ -400,6 +421,7 @@ public final class Simulation {
         all.addAll(gateway.processes());
         all.addAll(cluster.nodes());
         all.addAll(inits);
+        all.addAll(gateway.sequencerClients());
         return all;
     }
 

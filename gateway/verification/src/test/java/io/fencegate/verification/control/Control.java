@@ -9,23 +9,28 @@ import java.util.List;
  * @param property that it must break
  * @param from seed to begin at: one whose world has what the fault needs is not far
  * @param bound on how many seeds in a row it may take
- * @param isReplicated whether the seeds are those of a replicated gateway
+ * @param family of the seeds: empty, {@link Probe#REPLICATED} or {@link Probe#ROLLBACKS}
  * @param patches that plant it; more than one where a second rule behind the first would hide it
  */
-record Control(String name, String property, long from, int bound, boolean isReplicated, List<Patch> patches) {
+record Control(String name, String property, long from, int bound, String family, List<Patch> patches) {
     static Control of(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, false, List.of(patches));
+        return new Control(name, property, from, bound, "", List.of(patches));
     }
 
     static Control replicated(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, true, List.of(patches));
+        return new Control(name, property, from, bound, Probe.REPLICATED, List.of(patches));
+    }
+
+    static Control ofRollbacks(
+            final String name, final String property, final long from, final int bound, final Patch... patches) {
+        return new Control(name, property, from, bound, Probe.ROLLBACKS, List.of(patches));
     }
 
     /** Turns a question for the {@link Probe} into one about this fault's kind of gateway. */
     String ask(final String question) {
-        return isReplicated ? Probe.REPLICATED + question : question;
+        return family + question;
     }
 
     /** Names the test of this fault after the property that goes red. */

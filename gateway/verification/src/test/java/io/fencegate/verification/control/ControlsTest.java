@@ -33,7 +33,8 @@ class ControlsTest {
                         TestForm.sample(Controls.ALL, 0, 6),
                         ReplicationControls.ALL,
                         TestForm.sample(LogControls.ALL, 0, 3),
-                        TestForm.sample(RegistryControls.ALL, 0, RegistryControls.ALL.size()))
+                        TestForm.sample(RegistryControls.ALL, 0, RegistryControls.ALL.size()),
+                        TestForm.sample(CheckInControls.ALL, 0, CheckInControls.ALL.size()))
                 .flatMap(List::stream);
     }
 
@@ -97,7 +98,12 @@ class ControlsTest {
     }
 
     static Stream<Control> allFaults() {
-        return Stream.of(Controls.ALL, ReplicationControls.ALL, LogControls.ALL, RegistryControls.ALL)
+        return Stream.of(
+                        Controls.ALL,
+                        ReplicationControls.ALL,
+                        LogControls.ALL,
+                        RegistryControls.ALL,
+                        CheckInControls.ALL)
                 .flatMap(List::stream);
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.verification.control;
 
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
+import io.fencegate.verification.simulator.plan.RollbackPlans;
 import io.fencegate.verification.simulator.seeds.BreachReport;
 import io.fencegate.verification.simulator.seeds.Judgement;
 import io.fencegate.verification.simulator.seeds.Shrinker;
@@ -25,6 +26,9 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
     /** Precedes a question about a replicated gateway. */
     static final String REPLICATED = "replicated ";
 
+    /** Precedes a question about a gateway that checks in. */
+    static final String ROLLBACKS = "rollbacks ";
+
     private static final int SHRINK_RUNS_MAX = 40;
 
     /** Made by name, in a loader of its own. */
@@ -32,14 +36,13 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
 
     @Override
     public List<String> apply(final Long seed, final String question) {
-        final Judgement judgement =
-                Judgement.of(question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed));
+        final Judgement judgement = Judgement.of(planOf(seed, question));
         if (judgement.breach() == null) {
             return List.of();
         }
         final String property = judgement.breach().property();
         final String sentence = judgement.breach().sentence();
-        return switch (question.replace(REPLICATED, "")) {
+        return switch (question.replace(REPLICATED, "").replace(ROLLBACKS, "")) {
             case JUDGE -> List.of(property, sentence);
             case REPORT -> BreachReport.of(judgement);
             case SHRINK -> {
@@ -53,6 +56,13 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
             }
             default -> throw new IllegalArgumentException("question=" + question);
         };
+    }
+
+    private static Plan planOf(final long seed, final String question) {
+        if (question.startsWith(ROLLBACKS)) {
+            return RollbackPlans.of(seed);
+        }
+        return question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }
 
     private static String length(final Judgement judgement) {

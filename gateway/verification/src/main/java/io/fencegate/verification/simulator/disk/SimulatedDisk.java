@@ -78,6 +78,13 @@ public final class SimulatedDisk {
         return copy;
     }
 
+    /** Returns a snapshot of the volume. Unlike a backup it has the token ceiling, whose witness stays on the host. */
+    public SimulatedDisk snapshot() {
+        final SimulatedDisk snapshot = copy();
+        snapshot.ceiling = ceiling;
+        return snapshot;
+    }
+
     /** It begins no sync from now on, or does again. @param stalls true until further notice */
     public void stall(final boolean stalls) {
         isStalled = stalls;

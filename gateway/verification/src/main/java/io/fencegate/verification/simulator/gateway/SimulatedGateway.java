@@ -62,6 +62,29 @@ public final class SimulatedGateway extends Actor {
     private boolean isServing;
     private int stepsToLive = Integer.MAX_VALUE;
     private String failure;
+    private long floor;
+    private Supervisor supervisor = new Supervisor() {
+        @Override
+        public void onRecovered() {
+            serve();
+        }
+    };
+
+    /** Decides whether a gateway that has recovered its journal may serve. */
+    public interface Supervisor {
+        /** The gateway refuses sessions until {@link #serve} is called. */
+        void onRecovered();
+
+        /** The gateway has acknowledged an open. */
+        default void onOpened(final String resource, final long token) {
+            // Only a supervisor with a checker needs to know.
+        }
+
+        /** The process has ended. */
+        default void onKilled() {
+            // Only a supervisor with work of its own needs to know.
+        }
+    }
 
     /**
      * A gateway that is not started.
@@ -78,7 +101,18 @@ public final class SimulatedGateway extends Actor {
             final Chance chance,
             final FaultTally tally,
             final History history) {
-        super("gateway", agenda);
+        this("gateway", agenda, settings, chance, tally, history);
+    }
+
+    /** Creates a gateway with another name, for a run that has several. */
+    public SimulatedGateway(
+            final String name,
+            final Agenda agenda,
+            final GatewaySettings settings,
+            final Chance chance,
+            final FaultTally tally,
+            final History history) {
+        super(name, agenda);
         this.agenda = agenda;
         this.settings = settings;
         this.chance = chance;
@@ -86,6 +120,25 @@ public final class SimulatedGateway extends Actor {
         this.history = history;
         this.disk = new SimulatedDisk(chance.bits());
         frontEnd = new FrontEnd(settings, chance, new Hosting());
+    }
+
+    /** Lets a supervisor decide when it serves. */
+    public void supervise(final Supervisor other) {
+        supervisor = other;
+    }
+
+    /** Gives it another directory, or a token floor to store at its next start. While the process is down. */
+    public void use(final SimulatedDisk other, final long tokenFloor) {
+        disk = other;
+        floorTold = tokenFloor;
+        acknowledged.clear();
+    }
+
+    /** Returns what its journal holds now, with the fences of some resources. After recovery. */
+    public JournalSummary summary(final List<String> resources) {
+        final Map<String, Long> tokensLeast = new TreeMap<>();
+        resources.forEach(resource -> tokensLeast.put(resource, tokenLeast(resource)));
+        return new JournalSummary(journal.position(), floor, fences.fenceHighest(), tokensLeast);
     }
 
     /** Somebody copies its directory. */
@@ -153,7 +206,8 @@ public final class SimulatedGateway extends Actor {
     private void recover() {
         final FenceRecovery recovery = new FenceRecovery(fences, "simulated", settings.isSealed(), () -> {});
         try {
-            fences.raiseFloor(journal.start(floorTold, recovery));
+            floor = journal.start(floorTold, recovery);
+            fences.raiseFloor(floor);
             checkAcknowledgedFences();
             // From now on the directory knows it.
             floorTold = 0;
@@ -166,7 +220,11 @@ public final class SimulatedGateway extends Actor {
             die();
             return;
         }
+        supervisor.onRecovered();
+    }
 
+    /** Accepts sessions from now on. After recovery. */
+    public void serve() {
         sealer = Sealer.of(settings.keys().read());
         final RulesContext parts = new RulesContext(
                 fences, sealer, journal, journal, settings.disk().isSyncedFirst());
@@ -181,12 +239,16 @@ public final class SimulatedGateway extends Actor {
     /** Clients would notice a fence that a ceiling failed to replace only if an older holder came back in time. */
     private void checkAcknowledgedFences() {
         acknowledged.forEach((resource, token) -> {
-            final UnsafeBuffer name = new UnsafeBuffer(resource.getBytes(StandardCharsets.UTF_8));
-            if (fences.tokenLeast(fences.find(new OpenRequest().name(name, 0, name.capacity()))) < token) {
+            if (tokenLeast(resource) < token) {
                 throw new IllegalStateException(
                         "an acknowledged fence is lost: resource=" + resource + " token=" + token);
             }
         });
+    }
+
+    private long tokenLeast(final String resource) {
+        final UnsafeBuffer name = new UnsafeBuffer(resource.getBytes(StandardCharsets.UTF_8));
+        return fences.tokenLeast(fences.find(new OpenRequest().name(name, 0, name.capacity())));
     }
 
     private String nameOf(final int handle) {
@@ -211,6 +273,7 @@ public final class SimulatedGateway extends Actor {
         frontEnd.onKilled();
         fences.close();
         journal = null;
+        supervisor.onKilled();
     }
 
     @Override
@@ -299,6 +362,7 @@ public final class SimulatedGateway extends Actor {
             if (settings.disk().ceilingHeadroom() > 0) {
                 acknowledged.merge(nameOf(answer.handle()), answer.token(), Math::max);
             }
+            supervisor.onOpened(nameOf(answer.handle()), answer.token());
             history.add(event(EventKind.OPEN_ANSWERED)
                     .resource(nameOf(answer.handle()))
                     .clientId(answer.clientId())

@@ -139,6 +139,12 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
                 .anyMatch(this::has);
     }
 
+    /** {@return whether two hosts may serve, or one may serve an older state of the journal} */
+    public boolean hasRollbacks() {
+        return EnumSet.range(StimulusKind.ROLL_BACK, StimulusKind.DECLARE_INTACT).stream()
+                .anyMatch(this::has);
+    }
+
     /** When the last stimulus is over. @return in nanoseconds */
     public long endNs() {
         return stimuli.isEmpty() ? 0 : stimuli.get(stimuli.size() - 1).atNs();

@@ -111,7 +111,30 @@ public enum StimulusKind {
     /** A client reads a resource from some offset. */
     READ_FROM(false, 0),
     /** The members, which have started with a journal that is not numbered, all report that they know offsets. */
-    UPGRADE_MEMBERS(false, 0);
+    UPGRADE_MEMBERS(false, 0),
+
+    // Only RollbackPlans draws the following kinds.
+
+    /** A client acquires a resource, which the others release. */
+    HAND_OVER(false, 0),
+    /** The gateway stops cleanly, and starts again. */
+    STOP_GATEWAY(false, 0),
+    /** A gateway is cut off from the sequencer, but not from clients. */
+    CUT_CHECK_INS(false, 0),
+    /** The sequencer's volumes are saved in a snapshot. */
+    SAVE_SEQUENCER(false, 0),
+    /** The sequencer's volumes are put back to their last snapshot. */
+    ROLL_BACK_SEQUENCER(false, 0),
+    /** The gateway's directory is put back to one of its snapshots. */
+    ROLL_BACK(false, 0),
+    /** A gateway starts on the other host, on a copy of the directory or of a snapshot. */
+    COPY_DIRECTORY(false, 0),
+    /** A gateway starts on the other host, on whatever directory it has. */
+    RESURRECT(false, 0),
+    /** A backup, or an empty journal, is restored on either host. */
+    RESTORE(false, 0),
+    /** A gateway is restarted with {@code --floor 0}. */
+    DECLARE_INTACT(false, 0);
 
     private final boolean isFault;
     private final int weight;

@@ -78,6 +78,20 @@ public record WorldSettings(
                 clients, resources, longerTtlMs, zombiePercent, network, oneNode, gateway, times, members);
     }
 
+    /** Lets the gateway check in with a sequencer of so many nodes. */
+    WorldSettings withCheckIns(final int nodes) {
+        return new WorldSettings(
+                clients,
+                resources,
+                ttlMs,
+                zombiePercent,
+                network,
+                cluster.withCheckIns(nodes),
+                gateway,
+                times,
+                replicas);
+    }
+
     /** Adds a token ceiling to half of the gateways that can have one. Its headroom is small, to force renewals. */
     WorldSettings withCeiling(final Chance chance) {
         final GatewaySettings single = chance.once(50) ? gateway.withCeiling((int) chance.between(1, 16)) : gateway;

@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.seeds;
 
 import io.fencegate.verification.simulator.plan.Stimulus;
+import io.fencegate.verification.simulator.plan.WorldSettings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,10 +28,16 @@ public final class BreachReport {
         lines.add("steps needed to reproduce it (" + stimuli.size() + " of " + whole + "):");
         stimuli.forEach(stimulus -> lines.add("  " + stimulus));
         lines.addAll(Timeline.of(shortest));
-        final boolean isReplicated =
-                broken.outcome().plan().settings().replicas().isReplicated();
-        lines.add("to repeat: ./fencegate verify " + (isReplicated ? "--replicated " : "") + "--from "
+        lines.add("to repeat: ./fencegate verify "
+                + optionOf(broken.outcome().plan().settings()) + "--from "
                 + broken.outcome().plan().seed() + " --seeds 1");
         return lines;
+    }
+
+    private static String optionOf(final WorldSettings settings) {
+        if (settings.cluster().hasCheckIns()) {
+            return "--rollbacks ";
+        }
+        return settings.replicas().isReplicated() ? "--replicated " : "";
     }
 }

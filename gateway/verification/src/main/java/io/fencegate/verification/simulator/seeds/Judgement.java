@@ -37,11 +37,16 @@ public record Judgement(Outcome outcome, Findings findings, Breach breach) {
      */
     public static Judgement of(final Plan plan) {
         final Outcome outcome = Simulation.run(plan);
-        if (outcome.broken() != null) {
+        final Findings findings = outcome.findings();
+        if (outcome.broken() != null && findings.violations().isEmpty()) {
             return new Judgement(outcome, null, new Breach(STATE, outcome.broken(), List.of()));
         }
-        final Findings findings = Properties.check(outcome.history(), BOUND_NS);
-        linearize(outcome, findings);
+        if (plan.hasRollbacks()) {
+            Properties.checkGrants(outcome.history(), findings);
+        } else {
+            Properties.check(outcome.history(), BOUND_NS, findings);
+            linearize(outcome, findings);
+        }
         if (findings.violations().isEmpty()) {
             return new Judgement(outcome, findings, null);
         }

@@ -8,12 +8,14 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
+import io.fencegate.verification.simulator.plan.RollbackPlans;
 import io.fencegate.verification.simulator.world.FaultKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -59,6 +61,11 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--replicated", description = "Simulate a replicated gateway of 3 or 5 members.")
     private boolean isReplicated;
 
+    @Option(
+            names = "--rollbacks",
+            description = "Simulate a single gateway that checks in, and roll back, copy and restore its directory.")
+    private boolean hasRollbacks;
+
     @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
@@ -88,6 +95,9 @@ public final class VerifyCommand implements Callable<Integer> {
                     "invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
                             + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
+        if (isReplicated && hasRollbacks) {
+            throw new CommandException(ExitCode.USAGE, "--rollbacks cannot be combined with --replicated");
+        }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(this::plan, from, seeds);
         run.start(threads);
@@ -102,7 +112,14 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private Plan plan(final long seed) {
+        if (hasRollbacks) {
+            return RollbackPlans.of(seed);
+        }
         return isReplicated ? ReplicatedPlans.of(seed) : Plan.of(seed);
+    }
+
+    private Set<FaultKind> faultKinds() {
+        return hasRollbacks ? FaultKind.ofRollbacks() : FaultKind.of(isReplicated);
     }
 
     private String rate(final SeedTally tally, final long beginNs) {
@@ -142,7 +159,7 @@ public final class VerifyCommand implements Callable<Integer> {
             for (final Property property : Property.values()) {
                 json.put("checked" + property, tally.checked(property));
             }
-            for (final FaultKind fault : FaultKind.of(isReplicated)) {
+            for (final FaultKind fault : faultKinds()) {
                 json.put(fault.name(), tally.faults().of(fault));
             }
             terminal.print(
@@ -170,7 +187,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 lines.add(String.format(Locale.ROOT, "  %-36s %12d facts checked", property, tally.checked(property)));
             }
         }
-        for (final FaultKind fault : FaultKind.of(isReplicated)) {
+        for (final FaultKind fault : faultKinds()) {
             lines.add(String.format(
                     Locale.ROOT, "  %-36s %12d", fault.text(), tally.faults().of(fault)));
         }

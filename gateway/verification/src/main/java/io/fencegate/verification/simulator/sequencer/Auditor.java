@@ -11,10 +11,12 @@ import io.fencegate.codecs.wire.ReleasedDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.RenewedDecoder;
 import io.fencegate.codecs.wire.RevokedDecoder;
+import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.codecs.wire.WatchingDecoder;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Token;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
@@ -63,6 +65,7 @@ final class Auditor {
     private final Set<Event> doubted = new HashSet<>();
     private final FloorRaisedDecoder floorRaised = new FloorRaisedDecoder();
     private final RaiseFloorDecoder raiseFloor = new RaiseFloorDecoder();
+    private final StandingDecoder standing = new StandingDecoder();
     private final TreeMap<Integer, Long> floors = new TreeMap<>();
     private final LeaseTimes times = new LeaseTimes();
     private int audited;
@@ -145,7 +148,15 @@ final class Auditor {
             }
             case FloorRaisedDecoder.TEMPLATE_ID -> {
                 floorRaised.wrapAndApplyHeader(buffer, 0, header);
-                raised(position, floorRaised.termOffset(), new UnsafeBuffer(entry.message()));
+                raiseFloor.wrapAndApplyHeader(new UnsafeBuffer(entry.message()), 0, header);
+                raised(position, floorRaised.termOffset(), raiseFloor.token());
+            }
+            case StandingDecoder.TEMPLATE_ID -> {
+                final long token =
+                        standing.wrapAndApplyHeader(buffer, 0, header).token();
+                if (Token.term(token) > entry.term()) {
+                    raised(position, Token.term(token) - entry.term(), token - 1);
+                }
             }
             case LeaseEventDecoder.TEMPLATE_ID -> {
                 event.wrapAndApplyHeader(buffer, 0, header);
@@ -171,15 +182,14 @@ final class Auditor {
     }
 
     /** Said again, it is nothing new. */
-    private void raised(final int position, final long termOffset, final UnsafeBuffer command) {
+    private void raised(final int position, final long termOffset, final long token) {
         if (!floors.isEmpty() && floors.lastEntry().getValue() >= termOffset) {
             return;
         }
         floors.put(position, termOffset);
         tally.count(FaultKind.FLOOR_RAISED);
-        raiseFloor.wrapAndApplyHeader(command, 0, header);
         history.add(
-                Event.at(agenda.nowNs(), "sequencer", EventKind.FLOOR_RAISED).token(raiseFloor.token()));
+                Event.at(agenda.nowNs(), "sequencer", EventKind.FLOOR_RAISED).token(token));
     }
 
     private void onLeaseEvent(

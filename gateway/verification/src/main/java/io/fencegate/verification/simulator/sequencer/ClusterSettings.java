@@ -13,6 +13,7 @@ import io.fencegate.core.lease.command.LeaseLimits;
  * @param electionNs how long a cluster without a leader waits, before half of it by chance
  * @param sessionTimeoutNs how long a silent session lasts
  * @param egressRefusedPercent of answers that a client's session does not take
+ * @param hasCheckIns whether every term reaches the newest feature level, and the gateway checks in
  */
 public record ClusterSettings(
         int nodes,
@@ -21,9 +22,29 @@ public record ClusterSettings(
         long tickMs,
         long electionNs,
         long sessionTimeoutNs,
-        int egressRefusedPercent) {
+        int egressRefusedPercent,
+        boolean hasCheckIns) {
+    /** Creates the settings of a sequencer with which no gateway checks in. */
+    public ClusterSettings(
+            final int nodes,
+            final LeaseLimits limits,
+            final SealKey.Source keys,
+            final long tickMs,
+            final long electionNs,
+            final long sessionTimeoutNs,
+            final int egressRefusedPercent) {
+        this(nodes, limits, keys, tickMs, electionNs, sessionTimeoutNs, egressRefusedPercent, false);
+    }
+
+    /** Returns a copy with check-ins, and with a number of nodes. */
+    public ClusterSettings withCheckIns(final int count) {
+        return new ClusterSettings(
+                count, limits, keys, tickMs, electionNs, sessionTimeoutNs, egressRefusedPercent, true);
+    }
+
     /** The same with other keys. @param other source of keys @return a copy */
     public ClusterSettings with(final SealKey.Source other) {
-        return new ClusterSettings(nodes, limits, other, tickMs, electionNs, sessionTimeoutNs, egressRefusedPercent);
+        return new ClusterSettings(
+                nodes, limits, other, tickMs, electionNs, sessionTimeoutNs, egressRefusedPercent, hasCheckIns);
     }
 }

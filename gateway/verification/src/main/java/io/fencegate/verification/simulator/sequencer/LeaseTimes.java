@@ -50,7 +50,7 @@ final class LeaseTimes {
     void forgetBehind(final int kept) {
         runs.clear();
         term = NO_TERM;
-        reckoned = kept;
+        reckoned = Math.min(reckoned, kept);
     }
 
     /** A node is about to be told of an entry, the first node of all. */

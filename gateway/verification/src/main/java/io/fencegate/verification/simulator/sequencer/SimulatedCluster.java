@@ -40,6 +40,7 @@ public final class SimulatedCluster {
     private final List<LogEntry> log = new ArrayList<>();
     private final List<LogEntry> underWay = new ArrayList<>();
     private final Map<Route, Map<Integer, Stream>> streams = new HashMap<>();
+    private List<LogEntry> savedLog = List.of();
     private long sessions;
     private long term = NOBODY;
     private long life = 1;
@@ -337,10 +338,29 @@ public final class SimulatedCluster {
     /** Everything is lost, and the sequencer begins anew. */
     public void forgetAll() {
         tally.count(FaultKind.AMNESIA);
+        restartWith(List.of());
+    }
+
+    /** Takes a snapshot of every node's volume. */
+    public void saveVolumes() {
+        savedLog = List.copyOf(log);
+    }
+
+    /** Puts every node's volume back to its last snapshot, if there is one. Terms and tokens may then repeat. */
+    public void rollBack() {
+        if (!savedLog.isEmpty()) {
+            tally.count(FaultKind.SEQUENCER_ROLLED_BACK);
+            restartWith(savedLog);
+        }
+    }
+
+    /** To the checkers this is a new sequencer, whose first grants are those of the entries. */
+    private void restartWith(final List<LogEntry> entries) {
         life++;
         log.clear();
+        log.addAll(entries);
         underWay.clear();
-        term = NOBODY;
+        term = entries.isEmpty() ? NOBODY : entries.get(entries.size() - 1).term();
         entriesKept = Integer.MAX_VALUE;
         write(event(EventKind.LIFE_BEGAN).position(life));
         auditor.onNewLife();

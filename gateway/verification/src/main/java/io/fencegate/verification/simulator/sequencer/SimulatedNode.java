@@ -79,8 +79,10 @@ final class SimulatedNode extends Actor {
     @Override
     protected void onStart() {
         final SequencerCounters counters = new SequencerCounters();
-        // Node 0 never proposes a level, so runs switch at their start, in their middle, or not at all.
-        counters.onFeatureLevelOfAll(index == 0 ? FeatureLevel.INITIAL : FeatureLevel.SUPPORTED);
+        // Without check-ins node 0 never proposes a level, so runs switch at their start, in their middle, or not at
+        // all.
+        final boolean proposes = index > 0 || settings.hasCheckIns();
+        counters.onFeatureLevelOfAll(proposes ? FeatureLevel.SUPPORTED : FeatureLevel.INITIAL);
         service = new SequencerService(
                 new BootstrapConfig(settings.nodes(), settings.tickMs(), settings.limits()),
                 settings.keys(),

@@ -150,7 +150,35 @@ public enum FaultKind {
     /** A member counts a resource's records from an incomplete history. */
     PROVISIONAL_OFFSETS("provisional offsets differ"),
     /** A leader's offsets for a resource are acknowledged. */
-    OFFSETS_ASSIGNED("offsets assigned");
+    OFFSETS_ASSIGNED("offsets assigned"),
+    /** The sequencer's volumes are put back to a snapshot. */
+    SEQUENCER_ROLLED_BACK("sequencer rolled back"),
+    /** The gateway's directory is put back to a snapshot, and nobody gives it a floor. */
+    DIRECTORY_ROLLED_BACK("gateway's directory rolled back"),
+    /** A gateway starts on a copy of the directory, on another host. */
+    DIRECTORY_COPIED("gateway's directory copied"),
+    /** A gateway starts on a directory that is no longer in use. */
+    DIRECTORY_RESURRECTED("gateway's directory resurrected"),
+    /** An operator starts a gateway with {@code --floor 0}. */
+    DECLARED_INTACT("directory declared intact"),
+    /** A gateway stops, and sends its last report. */
+    GATEWAY_STOPPED("gateway stopped cleanly"),
+    /** A gateway starts without a response from the sequencer. */
+    STARTED_UNCHECKED("gateway started unchecked"),
+    /** A check-in finds that the directory lacks reported progress. */
+    REFUSED_ROLLED_BACK("refused as ROLLED_BACK"),
+    /** A check-in finds another journal. */
+    REFUSED_TAKEN("refused as TAKEN"),
+    /** A check-in finds that another copy is serving. */
+    REFUSED_IN_USE("refused as IN_USE"),
+    /** A start would replace the registered journal. */
+    REFUSED_UNREGISTERED("refused as UNREGISTERED"),
+    /** A check-in finds fences above a replacement's floor. */
+    REFUSED_FLOOR_TOO_LOW("refused as FLOOR_TOO_LOW"),
+    /** An operator runs {@code init --replace}, as a refusal says. */
+    ADVICE_FOLLOWED("init --replace after a refusal"),
+    /** A gateway lacks an acknowledged fence, in one of the cases that no check-in can detect. */
+    FENCE_LOSS_UNDETECTABLE("undetectable loss of a fence");
 
     private final String text;
 
@@ -172,6 +200,17 @@ public enum FaultKind {
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
         kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
+        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, FENCE_LOSS_UNDETECTABLE));
+        return kinds;
+    }
+
+    /** Returns a new set of the kinds that matter in a run whose gateway checks in. */
+    public static Set<FaultKind> ofRollbacks() {
+        final Set<FaultKind> kinds = EnumSet.range(SEQUENCER_ROLLED_BACK, FENCE_LOSS_UNDETECTABLE);
+        kinds.addAll(
+                EnumSet.of(GATEWAY_KILLED, GATEWAY_POWER_LOST, CEILING_APPLIED, DIRECTORY_LOST, DIRECTORY_RESTORED));
+        kinds.addAll(
+                EnumSet.of(NODE_KILLED, SUFFIX_LOST, AMNESIA, FLOOR_RAISED, CUT_OFF, MESSAGE_LOST, MESSAGE_DELAYED));
         return kinds;
     }
 

@@ -1,0 +1,111 @@
+package io.fencegate.verification.control;
+
+import java.util.List;
+
+/** The faults that are planted in the rules of check-ins. Immutable; any thread. */
+final class CheckInControls {
+    private static final String RULES = "io.fencegate.core.checkin.CheckInRules";
+    private static final String SESSION = "io.fencegate.core.checkin.CheckInSession";
+    private static final String SILENCE = "io.fencegate.core.checkin.SilenceWatch";
+    private static final String FLOORS = "io.fencegate.core.checkin.TokenFloors";
+    private static final String REGISTRY = "io.fencegate.core.registry.JournalRegistry";
+    private static final String PROCESSOR = "io.fencegate.sequencer.service.RegistryProcessor";
+
+    /** The default build tries the first. */
+    static final List<Control> ALL = List.of(
+            Control.ofRollbacks(
+                    "a directory is accepted whatever stamp the registry has",
+                    "S3",
+                    1,
+                    300,
+                    Patch.call(RULES, "asRegistered", "Stamp.equals", "{ $_ = true; }")),
+            Control.ofRollbacks(
+                    "a stamp is sent without being stored",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(SESSION, "stamp", "CheckInSession.trySave", "{ $_ = true; }")),
+            Control.ofRollbacks(
+                    "the registry must not have the pending stamp",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(RULES, "asRegistered", "Stamp.isNone", "{ $_ = true; }")),
+            Control.ofRollbacks(
+                    "a directory must not be ahead of the sequencer",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(RULES, "asRegistered", "Stamp.count", "{ $_ = 0L; }")),
+            Control.ofRollbacks(
+                    "a run stores only one stamp",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.before(SESSION, "stamp", "{ if (positionStamped >= 0L) return; }")),
+            Control.ofRollbacks(
+                    "the registry accepts a report whatever stamp it follows",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(REGISTRY, "report", "Stamp.equals", "{ $_ = true; }")),
+            Control.ofRollbacks(
+                    "a replaced journal may report",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(REGISTRY, "checkIn", "JournalRegistry.refusalOf", "{ $_ = null; }"),
+                    Patch.call(
+                            REGISTRY,
+                            "report",
+                            "Stamp.equals",
+                            "{ $_ = $proceed($$) || known != null && request.journal().floor() < known.floor(); }")),
+            Control.ofRollbacks(
+                    "a start does not wait for the other server's silence",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.body(SILENCE, "observe", "{ return " + SILENCE + "$Finding.SILENT; }")),
+            Control.ofRollbacks(
+                    "an empty registry lifts a refusal",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.body(RULES, "isStillRefused", "{ return false; }")),
+            Control.ofRollbacks(
+                    "a matching stamp lifts a refusal",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.body(RULES, "mayLiftRefusal", "{ return true; }")),
+            Control.ofRollbacks(
+                    "a successor's floor may be below a reported fence",
+                    "S3",
+                    1,
+                    300,
+                    Patch.call(RULES, "asSuccessor", "Server.storedFloor", "{ $_ = Long.MAX_VALUE; }")),
+            Control.ofRollbacks(
+                    "--floor 0 needs no highest fence",
+                    "S3",
+                    1,
+                    300,
+                    Patch.body(RULES, "coversFences", "{ return true; }")),
+            Control.ofRollbacks(
+                    "a floor is not a step above unknown losses",
+                    "S3",
+                    1,
+                    300,
+                    Patch.body(FLOORS, "stepAbove", "{ return $1; }")),
+            Control.ofRollbacks(
+                    "a report does not raise the sequencer's tokens",
+                    "L2",
+                    1,
+                    300,
+                    Patch.call(
+                            PROCESSOR,
+                            "checkIn",
+                            "TokenSequence.raiseAbove",
+                            "{ $_ = request.isReport() ? null : $proceed($$); }")));
+
+    private CheckInControls() {}
+}
