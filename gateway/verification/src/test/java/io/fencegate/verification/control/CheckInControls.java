@@ -45,7 +45,7 @@ final class CheckInControls {
                     Patch.before(SESSION, "stamp", "{ if (positionStamped >= 0L) return; }")),
             Control.ofRollbacks(
                     "the registry accepts a report whatever stamp it follows",
-                    "STATE",
+                    "S3",
                     1,
                     300,
                     Patch.call(REGISTRY, "report", "Stamp.equals", "{ $_ = true; }")),

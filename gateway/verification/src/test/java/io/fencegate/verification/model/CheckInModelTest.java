@@ -34,10 +34,10 @@ class CheckInModelTest {
 
     /** All faults together have too many states, so each scope has a few. The default build checks the first two. */
     private static final List<Exploration> EXPLORATIONS = List.of(
-            new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 2, 1), 2_000),
+            new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 2, 1), 5_000),
             new Exploration(new Scope(2, 0, "copy", 1, 2, 1), 7_000),
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 3, 1), 12_000),
-            new Exploration(new Scope(2, 0, "restore", 1, 2, 1), 20_000),
+            new Exploration(new Scope(2, 0, "restore", 1, 2, 1), 10_000),
             new Exploration(new Scope(2, 0, "copy, rebuild", 2, 2, 1), 50_000),
             new Exploration(new Scope(1, 1, "copy, replace, roll back", 3, 2, 1), 17_000));
 
