@@ -183,7 +183,8 @@ class RecoveryAdviceTest {
         assertStale("d", old);
         acquireAndWrite("d");
         final String journals = run(0, "d", "sequencer journals").out();
-        assertEquals(1, journals.lines().filter(line -> line.contains(" floor=0 ")).count(), journals);
+        assertEquals(
+                1, journals.lines().filter(line -> line.contains(" floor=0 ")).count(), journals);
     }
 
     private Spawned startSequencer() throws IOException {
@@ -231,8 +232,7 @@ class RecoveryAdviceTest {
 
     /** Returns the ticket, whose lease is released. */
     private String acquireAndWrite(final String directory) {
-        final String ticket =
-                run(0, directory, "acquire orders --ttl 1h").out().strip();
+        final String ticket = run(0, directory, "acquire orders --ttl 1h").out().strip();
         run(0, directory, "write orders --ticket " + ticket + gatewayOption);
         run(0, directory, "release " + ticket);
         return ticket;

@@ -52,8 +52,8 @@ public final class JournalDirectory {
     private static final Pattern CHECKPOINT = Pattern.compile("checkpoint-(\\d{12})");
     private static final Pattern TRIMMED = Pattern.compile("trimmed-(\\d{12,19})");
     private static final Pattern FENCE_LOG = Pattern.compile("fence-(\\d{12})\\.log");
-    private static final Pattern BEFORE_FIRST_START = Pattern.compile(
-            "(writer|checkpoint)\\.lock|writer\\.origin|journal\\.reserved|partition|check-in"
+    private static final Pattern BEFORE_FIRST_START =
+            Pattern.compile("(writer|checkpoint)\\.lock|writer\\.origin|journal\\.reserved|partition|check-in"
                     + "|fence-\\d{12}\\.log|.*\\.new|lost\\+found");
 
     private final Path root;

@@ -79,7 +79,7 @@ public final class RestoreCommand extends ClientCommand {
             paramLabel = "NAME",
             defaultValue = "fencegate.restore",
             description = "Resource whose lease is acquired for the new token, if the sequencer is of an earlier"
- + " release. Default: fencegate.restore.")
+                    + " release. Default: fencegate.restore.")
     private String lease;
 
     @Option(
@@ -144,7 +144,10 @@ public final class RestoreCommand extends ClientCommand {
                 restore.run(new Floor(floor), progress::update);
             }
             StoredJournal.in(journal.directory()).onRestored();
-            printResult(restore, journal.directory(), isDrill ? RulesRestore.Result.NONE : rules.runAfterJournal(restore.backup()));
+            printResult(
+                    restore,
+                    journal.directory(),
+                    isDrill ? RulesRestore.Result.NONE : rules.runAfterJournal(restore.backup()));
             return ExitCode.DONE.code();
         } catch (final FloorMissingException tooLow) {
             throw new CommandException(

@@ -51,7 +51,8 @@ final class CheckInAgent {
     private long retryMs = TICK_MS;
     private boolean hasWarned;
 
-    private record Reporter(Site site, Server server, CheckInState first, CheckInSession session, LongSupplier position) {}
+    private record Reporter(
+            Site site, Server server, CheckInState first, CheckInSession session, LongSupplier position) {}
 
     /** The agent closes the registry. */
     CheckInAgent(final SequencerRegistry registry) {
@@ -169,7 +170,8 @@ final class CheckInAgent {
             if (standing.isEmpty()) {
                 return false;
             }
-            if (session.phase() != Phase.REPORTING && leavesOut(reporter, standing.get().known())) {
+            if (session.phase() != Phase.REPORTING
+                    && leavesOut(reporter, standing.get().known())) {
                 return true;
             }
             session.onResponse(standing.get(), RegistryCheck.nowMs());

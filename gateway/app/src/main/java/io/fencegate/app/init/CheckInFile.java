@@ -34,8 +34,9 @@ final class CheckInFile {
 
     private static final int COPY_LENGTH = 4096;
     private static final int COPIES = 2;
-    private static final String FORMAT = "format=1 serial=%d journalId=%x floor=%d member=%d confirmed=%d/%x pending=%d/%x"
-            + " tokenKnown=%d intent=%s refusal=%s floorRequired=%d";
+    private static final String FORMAT =
+            "format=1 serial=%d journalId=%x floor=%d member=%d confirmed=%d/%x pending=%d/%x"
+                    + " tokenKnown=%d intent=%s refusal=%s floorRequired=%d";
     private static final Pattern LINE = Pattern.compile(
             "(" + FORMAT.replace("%d", "(\\d+)").replace("%x", "(\\p{XDigit}+)").replace("%s", "(\\w+)")
                     + ") crc=(\\p{XDigit}+)\n");
@@ -105,9 +106,8 @@ final class CheckInFile {
     private static void write(final FileChannel channel, final Copy copy) throws IOException {
         final byte[] line = format(copy).getBytes(StandardCharsets.US_ASCII);
         final boolean isFirst = copy.serial() == 1;
-        final ByteBuffer bytes = isFirst
-                ? ByteBuffer.allocate(COPIES * COPY_LENGTH).put(COPY_LENGTH, line)
-                : ByteBuffer.wrap(line);
+        final ByteBuffer bytes =
+                isFirst ? ByteBuffer.allocate(COPIES * COPY_LENGTH).put(COPY_LENGTH, line) : ByteBuffer.wrap(line);
         final long offset = isFirst ? 0 : copy.serial() % COPIES * COPY_LENGTH;
         while (bytes.hasRemaining()) {
             channel.write(bytes, offset + bytes.position());

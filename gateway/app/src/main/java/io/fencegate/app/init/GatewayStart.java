@@ -108,7 +108,9 @@ final class GatewayStart {
         final boolean isCopy = JournalIdentity.isCopy(first.journal());
         if (replaces
                 && !floor.isTold()
-                && (isCopy || StoredCeiling.read(new JournalDirectory(first.journal())).isDamaged())) {
+                && (isCopy
+                        || StoredCeiling.read(new JournalDirectory(first.journal()))
+                                .isDamaged())) {
             return newFloor();
         }
         if (isCopy) {
@@ -149,8 +151,9 @@ final class GatewayStart {
             }
             unusable += isRolledBack || isMarked(site) || !new MemberFiles(site).hasLog() || !site.isReadable() ? 1 : 0;
         }
-        final boolean lacksMajority =
-                sites.size() > 1 && 2 * unusable > sites.size() && sites.stream().anyMatch(this::hasServed);
+        final boolean lacksMajority = sites.size() > 1
+                && 2 * unusable > sites.size()
+                && sites.stream().anyMatch(this::hasServed);
         if (replaces && (refused != null || lacksMajority || floor.token() > 0)) {
             return refound(newestMember(), floor);
         }

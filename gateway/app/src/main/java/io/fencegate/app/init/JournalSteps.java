@@ -52,7 +52,9 @@ final class JournalSteps {
     Result drill() {
         notices.accept(RefusalText.DRILL);
         return new Result(
-                State.EXISTING, OptionalLong.of(JournalIdentity.of(site.journal()).journalId()), false);
+                State.EXISTING,
+                OptionalLong.of(JournalIdentity.of(site.journal()).journalId()),
+                false);
     }
 
     Result create(final Path target, final Floor floor, final Decision decision) {

@@ -95,8 +95,10 @@ final class MemberPreparation implements Preparation.Kind {
         final Intent intent = isIntact ? Intent.INTACT : reseeds ? Intent.RESEED : Intent.REPLACE;
         final Finding finding = steps.check().compare(server.get(), intent, false);
         if (finding.is(Objection.ROLLED_BACK) && !isImported) {
-            steps.notice("this member's directory was rolled back, so it copies its data from the others when it starts");
-            return new Result(State.EXISTING, OptionalLong.of(server.get().journal().journalId()), false);
+            steps.notice(
+                    "this member's directory was rolled back, so it copies its data from the others when it starts");
+            return new Result(
+                    State.EXISTING, OptionalLong.of(server.get().journal().journalId()), false);
         }
         if (finding.refusal() != null) {
             throw RefusalText.of(site, finding);
@@ -131,7 +133,8 @@ final class MemberPreparation implements Preparation.Kind {
     /** Drops a prepared journal if the cluster has formed with another member's. */
     private boolean isSuperseded() {
         final JournalEntry own = site.entryOf(JournalIdentity.of(prepared()));
-        final boolean isSuperseded = steps.check().look()
+        final boolean isSuperseded = steps.check()
+                .look()
                 .filter(standing -> standing.known() != null
                         && own.isSameCluster(standing.known())
                         && standing.known().journalId() != own.journalId()
@@ -174,9 +177,8 @@ final class MemberPreparation implements Preparation.Kind {
 
     private Result empty() {
         if (site.node().getAsInt() == 0) {
-            steps.notice(
-                    "this gateway may have had a journal, so member 0 creates none and copies it from the others."
-                            + " If no member has one, see docs/recovery.md");
+            steps.notice("this gateway may have had a journal, so member 0 creates none and copies it from the others."
+                    + " If no member has one, see docs/recovery.md");
         }
         return new Result(State.EMPTY, OptionalLong.empty(), false);
     }

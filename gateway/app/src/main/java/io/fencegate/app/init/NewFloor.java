@@ -32,8 +32,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class NewFloor {
     /** Ends the error of a command that needs a floor, if {@link #ofJournals} has none. */
-    public static final String NO_SEQUENCER = "; set client.sequencer.endpoints to get a token floor from the sequencer,"
-            + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
+    public static final String NO_SEQUENCER =
+            "; set client.sequencer.endpoints to get a token floor from the sequencer,"
+                    + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
 
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final int LEVEL_TRIES_MAX = 8;
@@ -48,8 +49,7 @@ public final class NewFloor {
      */
     public static Floor ofBackup(
             final FencegateClient client, final SealKeyFile keys, final String lease, final Path journal) {
-        final Registry registry =
-                new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
+        final Registry registry = new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
         final StoredJournal stored = StoredJournal.in(journal);
         return fetch(registry, WAIT, stored.partition(), List.of(stored));
     }
@@ -72,7 +72,8 @@ public final class NewFloor {
             return Optional.empty();
         }
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration)
-                .or(() -> Optional.of(new SealKeyFile(DataDirectory.sealKey(outer))).filter(SealKeyFile::exists));
+                .or(() -> Optional.of(new SealKeyFile(DataDirectory.sealKey(outer)))
+                        .filter(SealKeyFile::exists));
         final List<StoredJournal> stored =
                 journals.stream().map(StoredJournal::in).toList();
         try (Components components = new Components(() -> false);
@@ -119,7 +120,8 @@ public final class NewFloor {
     }
 
     /** If this host may not raise the sequencer's tokens, the gateway's first report or a client's healing does. */
-    private static long issue(final Registry registry, final JournalEntry entry, final long raise, final Duration wait) {
+    private static long issue(
+            final Registry registry, final JournalEntry entry, final long raise, final Duration wait) {
         try {
             return registry.checkIn(CheckIn.floor(entry, raise), wait)
                     .map(Standing::token)

@@ -158,7 +158,8 @@ final class RefusalText {
     /** {@code known} is null if the refusal was stored. */
     private static String remedy(
             final Site site, final Objection objection, final JournalEntry own, final JournalEntry known) {
-        final String takeOver = "To serve from it instead, without the other one's later writes, " + replaceAdvice(site);
+        final String takeOver =
+                "To serve from it instead, without the other one's later writes, " + replaceAdvice(site);
         return switch (objection) {
             case ROLLED_BACK ->
                 "If the current one still exists, use that. To serve from this one, without the later writes, "

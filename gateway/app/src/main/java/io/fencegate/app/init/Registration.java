@@ -92,7 +92,8 @@ final class Registration {
             // The level that has check-ins also finds out whether gateways have served without an entry.
             NewFloor.look(registry, change.journal(), wait);
         }
-        final RegistryPage response = wait == null ? check.tryChange(change).orElse(null) : registry.change(change, wait);
+        final RegistryPage response =
+                wait == null ? check.tryChange(change).orElse(null) : registry.change(change, wait);
         if (response == null) {
             return Decision.UNREGISTERED;
         }

@@ -89,7 +89,8 @@ final class RegistryCheck {
      * @param isStarting whether to wait until it is clear that no other copy serves
      */
     Finding compare(final Server server, final Intent intent, final boolean isStarting) {
-        // A server may be running on the directory. Read after the response, its stamp is not older than the registry's.
+        // A server may be running on the directory. Read after the response, its stamp is not older than the
+        // registry's.
         Optional<Standing> standing = site.checkIns().read().confirmed().isNone()
                 ? send(CheckIn.look(server.journal()))
                 : attempt(() -> NewFloor.look(registry, server.journal(), wait));

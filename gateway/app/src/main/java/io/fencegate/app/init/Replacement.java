@@ -113,7 +113,9 @@ final class Replacement {
     /** Lets the server register a journal with a new floor, as {@code init} would have if the sequencer had responded. */
     void leaveToServer(final JournalIdentity identity) {
         final CheckInState state = site.checkIns().read();
-        if (identity.floor() > 0 && (!state.isOf(site.entryOf(identity)) || state.confirmed().isNone()) && state.intent() == Intent.NONE) {
+        if (identity.floor() > 0
+                && (!state.isOf(site.entryOf(identity)) || state.confirmed().isNone())
+                && state.intent() == Intent.NONE) {
             check.remember(Intent.REPLACE);
         }
     }

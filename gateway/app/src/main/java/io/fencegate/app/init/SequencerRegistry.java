@@ -1,7 +1,7 @@
 package io.fencegate.app.init;
 
-import io.aeron.CncFileDescriptor;
 import io.aeron.ChannelUri;
+import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
@@ -73,7 +73,11 @@ final class SequencerRegistry implements Registry, AutoCloseable {
         this(configuration, keys, Drivers::launchEmbedded, terminal);
     }
 
-    SequencerRegistry(final Configuration configuration, final Optional<SealKeyFile> keys, final Function<Configuration, MediaDriver> drivers, final Terminal terminal) {
+    SequencerRegistry(
+            final Configuration configuration,
+            final Optional<SealKeyFile> keys,
+            final Function<Configuration, MediaDriver> drivers,
+            final Terminal terminal) {
         this.drivers = drivers;
         this.configuration = configuration;
         this.keys = keys;

@@ -50,7 +50,8 @@ final class SinglePreparation implements Preparation.Kind {
             if (!floor.isTold() && DataDirectory.hadJournal(site.directory())) {
                 throw RefusalText.ofLost(site);
             }
-            return establish(floor, floor.token() > 0 ? steps.check().requireHighEnough(floor) : Optional.empty(), wait);
+            return establish(
+                    floor, floor.token() > 0 ? steps.check().requireHighEnough(floor) : Optional.empty(), wait);
         }
         JournalIdentity.requireUsable(journal, floor);
         PartitionFile.claim(journal, site.partition(), true);
@@ -107,8 +108,10 @@ final class SinglePreparation implements Preparation.Kind {
             steps.check().rememberCreated();
         }
         if (result.isRegistered() && before.isPresent() && steps.replacement().awaitLateFences(before.get())) {
-            JournalIdentity.declare(site.journalConfig(journal), steps.replacement().floor(Floor.UNTOLD, wait));
-            return new Result(result.state(), result.journalId(), steps.adopt(journal).isRegistered());
+            JournalIdentity.declare(
+                    site.journalConfig(journal), steps.replacement().floor(Floor.UNTOLD, wait));
+            return new Result(
+                    result.state(), result.journalId(), steps.adopt(journal).isRegistered());
         }
         return result;
     }

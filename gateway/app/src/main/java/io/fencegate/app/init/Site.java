@@ -185,7 +185,8 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
         }
         return role.equals(JournalRole.IMPORTED)
                 ? Optional.of(Server.Role.IMPORTED)
-                : Optional.of(Server.Role.MEMBER).filter(member -> role.clusterId().isPresent());
+                : Optional.of(Server.Role.MEMBER)
+                        .filter(member -> role.clusterId().isPresent());
     }
 
     /** Returns the journal's directory, which may be missing. */

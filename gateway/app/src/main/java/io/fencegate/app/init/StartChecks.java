@@ -137,8 +137,8 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             new RegistryCheck(site, registry, wait, terminal::printNotice).rememberCreated();
         }
         final CheckInState stored = site.checkIns().read();
-        final Refusal refusal =
-                stored.refusalAt(CheckInRules.entryOf(server.get(), stored, null).floor());
+        final Refusal refusal = stored.refusalAt(
+                CheckInRules.entryOf(server.get(), stored, null).floor());
         if (refusal != null && !site.isMember()) {
             // The journal could not be checked before the start, which has rebuilt its checkpoint.
             throw atStart(RefusalText.of(site, new RegistryCheck.Finding(server.get(), refusal, null)));

@@ -122,7 +122,8 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private JournalReport importInto(final Path from, final Path journal, final Configuration configuration, final Path directory) {
+    private JournalReport importInto(
+            final Path from, final Path journal, final Configuration configuration, final Path directory) {
         final JournalConfig config = new JournalConfig(
                 journal,
                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
@@ -138,9 +139,7 @@ public final class ImportCommand implements Callable<Integer> {
                 return importWith(fetched, from, config);
             }
         } catch (final FloorMissingException missing) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    missing.getMessage() + NewFloor.NO_SEQUENCER);
+            throw new CommandException(ExitCode.USAGE, missing.getMessage() + NewFloor.NO_SEQUENCER);
         } catch (final JournalInUseException | JournalForeignException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {

@@ -110,7 +110,8 @@ public final class SplitCommand implements Callable<Integer> {
         try {
             splitLocked(directory, new DirectorySplit.Options(journal, floor(), ends));
         } catch (final FloorMissingException missing) {
-            final Floor fetched = NewFloor.ofJournals(configuration, directory, singleJournals(directory, journal), terminal)
+            final Floor fetched = NewFloor.ofJournals(
+                            configuration, directory, singleJournals(directory, journal), terminal)
                     .orElseThrow(() -> SplitParent.refusal(missing.getMessage() + NewFloor.NO_SEQUENCER));
             splitLocked(directory, new DirectorySplit.Options(journal, fetched, ends));
         }

@@ -144,7 +144,11 @@ public final class GatewayMembers {
         }
         for (final GatewayMember member : members) {
             checks.onStarted(
-                    configuration, directory, OptionalInt.of(member.memberId()), member::position, member::fenceHighest);
+                    configuration,
+                    directory,
+                    OptionalInt.of(member.memberId()),
+                    member::position,
+                    member::fenceHighest);
             terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count()
                     + " leader=" + member.isLeader() + " position=" + member.position());
         }

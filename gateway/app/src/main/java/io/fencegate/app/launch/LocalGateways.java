@@ -122,7 +122,11 @@ public final class LocalGateways {
     }
 
     /** A media driver serves one gateway, so a partition gets its own and is reached over UDP. */
-    private String launchSingle(final Planned gateway, final String sharedDriver, final Optional<SealKeyFile> keys, final ServerChecks checks) {
+    private String launchSingle(
+            final Planned gateway,
+            final String sharedDriver,
+            final Optional<SealKeyFile> keys,
+            final ServerChecks checks) {
         final Configuration configuration = gateway.configuration();
         final boolean isOnly = planned.size() == 1;
         final String driver = isOnly

@@ -10,8 +10,9 @@ final class CheckWaitOption {
             names = "--check-wait",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "How long to wait for the sequencer's check for a rollback or a second gateway, before going on without it."
-                    + " Default: 5s.")
+            description =
+                    "How long to wait for the sequencer's check for a rollback or a second gateway, before going on without it."
+                            + " Default: 5s.")
     private String text;
 
     Duration duration() {

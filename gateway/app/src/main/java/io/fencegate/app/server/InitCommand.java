@@ -76,7 +76,8 @@ public final class InitCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             defaultValue = "5m",
-            description = "How long to wait for the sequencer if the directory is empty, or with --replace. Default: 5m.")
+            description =
+                    "How long to wait for the sequencer if the directory is empty, or with --replace. Default: 5m.")
     private String waitText;
 
     public InitCommand(final Terminal terminal) {
@@ -95,7 +96,10 @@ public final class InitCommand implements Callable<Integer> {
                 ? OptionalInt.empty()
                 : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
         final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
-        print(site, Preparation.run(site, floor.floor(configuration, replaces), replaces, wait, checkWait.duration(), terminal));
+        print(
+                site,
+                Preparation.run(
+                        site, floor.floor(configuration, replaces), replaces, wait, checkWait.duration(), terminal));
         return ExitCode.DONE.code();
     }
 

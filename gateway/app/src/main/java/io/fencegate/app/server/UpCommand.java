@@ -97,8 +97,8 @@ public final class UpCommand extends ServerCommand {
         final Optional<ProxyServer> proxy = ProxyServer.of(configuration);
         // 1. Lock and validate the data directory, and find or create the seal key.
         components.add(DataDirectory.lock(directory, "up"));
-        final LocalGateways gateways =
-                new LocalGateways(configuration, directory, floor.floor(configuration, replaces), replaces, terminal(), components);
+        final LocalGateways gateways = new LocalGateways(
+                configuration, directory, floor.floor(configuration, replaces), replaces, terminal(), components);
         final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 

@@ -302,7 +302,8 @@ class PreparationTest {
                 throw new AssertionError("these tests give their floors");
             }
         };
-        return new Preparation(site, sequencer, new RegistryCheck(site, sequencer, CHECK_WAIT, notices::add), notices::add);
+        return new Preparation(
+                site, sequencer, new RegistryCheck(site, sequencer, CHECK_WAIT, notices::add), notices::add);
     }
 
     private RegistryPage change(final JournalChange change, final Duration wait) {

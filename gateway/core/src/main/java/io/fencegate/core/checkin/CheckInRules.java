@@ -178,7 +178,8 @@ public final class CheckInRules {
         if (!confirmed.isNone() || state.intent() == Intent.REPLACE) {
             return accept(confirmed, true, false);
         }
-        final boolean isSameGateway = known.location().isEmpty() || known.location().equals(own.location());
+        final boolean isSameGateway =
+                known.location().isEmpty() || known.location().equals(own.location());
         return isSameGateway || server.isFloorGiven() ? accept(Stamp.NONE, true, true) : refuse(Objection.UNREGISTERED);
     }
 

@@ -99,7 +99,9 @@ public final class CheckInSession {
 
     /** Returns whether the registry has a stamp that was stored at or after this position of the journal. */
     public boolean hasReported(final long position) {
-        return phase == Phase.REPORTING && position == positionStamped && state.pending().isNone();
+        return phase == Phase.REPORTING
+                && position == positionStamped
+                && state.pending().isNone();
     }
 
     /** Returns whether it is time for the next request. {@code nowMs} is monotonic. */
@@ -162,7 +164,9 @@ public final class CheckInSession {
     /** The lost tokens of clients that only take locks are known to no gateway, so this leaves a gap. */
     private boolean hasGoneBack(final Standing response) {
         return response.token() < state.tokenKnown()
-                || state.isOf(journal) && !state.confirmed().isNone() && !response.progress().hasReports();
+                || state.isOf(journal)
+                        && !state.confirmed().isNone()
+                        && !response.progress().hasReports();
     }
 
     private void stamp(final long position) {
@@ -175,7 +179,8 @@ public final class CheckInSession {
     }
 
     private void onReported() {
-        final boolean isInherited = positionStamped == NO_POSITION && !state.pending().isNone();
+        final boolean isInherited =
+                positionStamped == NO_POSITION && !state.pending().isNone();
         expected = sent.next();
         replaces = false;
         state = state.with(Intent.NONE).knowing(standing.token());
@@ -204,10 +209,12 @@ public final class CheckInSession {
         final SilenceWatch.Finding finding = accepted.needsSilence() && !hasReported
                 ? silence.observe(displaced, server.place(), standing, nowMs)
                 : SilenceWatch.Finding.SILENT;
-        switch (finding) {
-            case SERVING -> refuse(CheckInRules.refusalOf(Objection.IN_USE, accepted.journal(), standing));
-            case UNDECIDED -> phase = Phase.WAITING;
-            case SILENT -> accept(accepted);
+        if (finding == SilenceWatch.Finding.SERVING) {
+            refuse(CheckInRules.refusalOf(Objection.IN_USE, accepted.journal(), standing));
+        } else if (finding == SilenceWatch.Finding.UNDECIDED) {
+            phase = Phase.WAITING;
+        } else {
+            accept(accepted);
         }
     }
 

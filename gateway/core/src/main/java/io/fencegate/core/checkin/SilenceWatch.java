@@ -21,6 +21,7 @@ public final class SilenceWatch {
     private long sinceMs;
     private int checkIns;
 
+    /** What the check-ins show so far. */
     enum Finding {
         SILENT,
         UNDECIDED,

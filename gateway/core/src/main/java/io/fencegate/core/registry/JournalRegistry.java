@@ -157,7 +157,8 @@ public final class JournalRegistry {
                 return RegistryOutcome.TAKEN;
             }
         } else {
-            final Stamp stamp = progressOf(known).reports().get(request.member()).stamp();
+            final Stamp stamp =
+                    progressOf(known).reports().get(request.member()).stamp();
             if (!stamp.equals(request.expected()) && !stamp.equals(request.next())) {
                 return RegistryOutcome.OUTDATED;
             }
@@ -210,7 +211,9 @@ public final class JournalRegistry {
         entries.add(wanted);
         if (known != null) {
             final Progress before = progressOf(known);
-            final Progress inherited = wanted.partition().equals(known.partition()) ? before : before.ofChild(isReplacement(wanted, known));
+            final Progress inherited = wanted.partition().equals(known.partition())
+                    ? before
+                    : before.ofChild(isReplacement(wanted, known));
             entries.remove(known);
             progress.remove(known.partition());
             progress.put(wanted.partition(), isReplacement(wanted, known) ? inherited.ofReplacement() : inherited);

@@ -100,7 +100,9 @@ public final class Member extends SupervisedServer {
 
     static Path aeronDirectory(final Path memory) {
         // A gateway's member checks in through a second driver, which is like a command's.
-        final File[] found = memory.toFile().listFiles(entry -> !entry.getName().startsWith("fencegate-command-") && new File(entry, CncFileDescriptor.CNC_FILE).exists());
+        final File[] found = memory.toFile()
+                .listFiles(entry -> !entry.getName().startsWith("fencegate-command-")
+                        && new File(entry, CncFileDescriptor.CNC_FILE).exists());
         return found == null || found.length == 0 ? memory : found[0].toPath();
     }
 
