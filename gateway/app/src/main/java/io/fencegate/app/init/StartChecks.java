@@ -37,6 +37,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     private final Duration wait;
     private final Site.Starter starter;
     private final String endpoints;
+    private final boolean isExternal;
     private final boolean replaces;
     private Floor floorStarted = Floor.UNTOLD;
     private boolean isCreating;
@@ -53,6 +54,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         this.wait = wait;
         this.replaces = replaces;
         this.terminal = terminal;
+        isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         endpoints = SequencerRegistry.endpointsOf(configuration);
         registry = new SequencerRegistry(configuration, keys, Drivers::launchForCheckIns, terminal);
         agent = new CheckInAgent(registry);
@@ -61,12 +63,8 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     /** Returns the checks of {@code fencegate gateway}, which waits up to {@code wait} for the sequencer. */
     public static StartChecks ofGateway(
             final Configuration configuration, final Duration wait, final Terminal terminal) {
-        final StartChecks checks = new StartChecks(
+        return new StartChecks(
                 configuration, SealKeyFile.configured(configuration), Site.Starter.GATEWAY, wait, false, terminal);
-        if (checks.endpoints.isEmpty() && !isExternal(configuration)) {
-            terminal.printNotice(RefusalText.unchecked("no sequencer is configured; set client.sequencer.endpoints"));
-        }
-        return checks;
     }
 
     /**
@@ -81,12 +79,8 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             final Optional<SealKeyFile> keys,
             final boolean replaces,
             final Terminal terminal) {
-        final boolean lacksLogin = !isExternal(configuration)
-                && configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
+        final boolean lacksLogin = configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
                 && configuration.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
-        if (lacksLogin) {
-            terminal.printNotice(RefusalText.unchecked("the sequencer requires a login; set client.credentials.file"));
-        }
         return new StartChecks(
                 withSequencer(configuration, lacksLogin ? "" : ingress),
                 keys,
@@ -152,6 +146,12 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
 
     /** Starts the reports of the servers that have started, and waits for the first ones if the sequencer responds. */
     public void startReports() {
+        if (endpoints.isEmpty() && !isExternal) {
+            terminal.printNotice(RefusalText.unchecked(
+                    starter == Site.Starter.UP
+                            ? "the sequencer requires a login; set client.credentials.file"
+                            : "no sequencer is configured; set client.sequencer.endpoints"));
+        }
         agent.start(hasFailed ? Duration.ZERO : wait);
     }
 
@@ -178,9 +178,5 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     private static Configuration withSequencer(final Configuration configuration, final String endpoints) {
         return configuration.with(
                 Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.SEQUENCER_MEMBERS, ""), "up");
-    }
-
-    private static boolean isExternal(final Configuration configuration) {
-        return configuration.get(Settings.TOKENS_ISSUER).isExternal();
     }
 }
