@@ -41,7 +41,7 @@ public final class HistoryChangedException extends RefusedException {
         return new HistoryChangedException(
                 resource,
                 offset,
-                " An earlier read on this connection returned this offset. If yours is from a later receipt or list,"
+                " An earlier read on this connection returned this offset. If yours is from a later receipt, list or exception,"
                         + " read from Bookmark.at(" + offset + ").");
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
 import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.OffsetRecord;
@@ -33,7 +34,8 @@ final class OffsetFollower implements AutoCloseable {
     boolean poll() {
         try {
             if (follower == null) {
-                follower = connection.follow(model.name(), offsetNext, this::onRecord);
+                // As a plain offset it may equal one that a view on this connection holds from before a restore.
+                follower = connection.follow(model.name(), Bookmark.at(offsetNext), (record, next) -> onRecord(record));
             }
             final Throwable failure = failureOf(follower.completion());
             if (failure instanceof HistoryTrimmedException trimmed) {
