@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.login.SessionPrincipal;
-import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.AccessTable;
@@ -42,7 +41,7 @@ class AccessServiceTest {
         assertEquals(
                 List.of(
                         "5: Granted client=9 request=1 token=1 remaining=1000",
-                        "1: template " + DeniedDecoder.TEMPLATE_ID,
+                        "1: Denied holder=9 token=1 remaining=998",
                         "3: Access client=1 request=1 revision=1 rules=1 from=0 more=0 15/root/",
                         "1: NOT_ALLOWED client=2 token=0 holder=0 end=UNKNOWN"),
                 rig.said);
