@@ -79,8 +79,9 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             final Optional<SealKeyFile> keys,
             final boolean replaces,
             final Terminal terminal) {
-        final boolean lacksLogin = configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
-                && configuration.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
+        final boolean lacksLogin =
+                configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
+                        && configuration.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
         return new StartChecks(
                 withSequencer(configuration, lacksLogin ? "" : ingress),
                 keys,
