@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,8 +104,20 @@ public final class Nodes implements AutoCloseable {
         copy(disk(memberId), keptDisk(memberId));
     }
 
-    /** A stopped node's disk holds what was kept, and nothing that came later: that was never synced, and is lost. */
+    /**
+     * A stopped node's disk holds what was kept, and nothing that came later: that was never synced, and is lost. Only
+     * its progress stays, which a node always syncs. Without that, its peers would find a rollback, not a power cut.
+     */
     public void setDiskBack(final int memberId) {
+        final Path progress = Path.of("cluster", "progress");
+        try {
+            Files.copy(
+                    disk(memberId).resolve(progress),
+                    keptDisk(memberId).resolve(progress),
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
         IoUtil.delete(disk(memberId).toFile(), false);
         copy(keptDisk(memberId), disk(memberId));
     }
