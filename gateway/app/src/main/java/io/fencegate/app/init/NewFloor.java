@@ -11,6 +11,7 @@ import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
@@ -39,6 +40,9 @@ public final class NewFloor {
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final int LEVEL_TRIES_MAX = 8;
     private static final long LEVEL_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Within this time, a gateway that reaches the sequencer finds out that it was replaced. */
+    private static final long NOTICE_MS = CheckInSession.IDLE_INTERVAL_MS + CheckInSession.REPORT_INTERVAL_MS;
 
     private NewFloor() {}
 
@@ -104,6 +108,12 @@ public final class NewFloor {
             final long highest = Math.max(surviving, stored);
             return above(token, token > surviving ? highest : TokenFloors.stepAbove(highest));
         }
+        if (standing.get().known() != null
+                && !standing.get().progress().hasReports()
+                && survivors.stream().anyMatch(StoredJournal::needsHigherFloor)) {
+            // A replacement is unfinished, and the gateway that it has replaced may still be raising fences.
+            pause(NOTICE_MS);
+        }
         final long below = TokenFloors.below(standing.get(), surviving, stored);
         return above(issue(registry, entry, below < standing.get().token() ? 0 : below, wait), below);
     }
@@ -116,6 +126,13 @@ public final class NewFloor {
                 return standing;
             }
             LockSupport.parkNanos(LEVEL_PAUSE_NS);
+        }
+    }
+
+    static void pause(final long ms) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
         }
     }
 

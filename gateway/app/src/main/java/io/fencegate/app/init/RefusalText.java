@@ -55,6 +55,15 @@ final class RefusalText {
                 standing.known());
     }
 
+    /** Returns the error for the replacement of a serving gateway, if it lacks its second floor. */
+    static CommandException ofUnfinished(final Site site, final ExitCode exitCode, final String cause) {
+        return new CommandException(
+                exitCode,
+                Objection.FLOOR_TOO_LOW + ": the replacement of a serving gateway is unfinished, because " + cause
+                        + ": " + own(site) + ". To get a floor above that gateway's last fences, " + withoutFloor(site),
+                new JsonObject().put("verdict", Objection.FLOOR_TOO_LOW.name()));
+    }
+
     /** Returns the error for the members of {@code up}, if too few of them are current to repair the others. */
     static CommandException ofLostMajority(final Site site, final int members) {
         return refusal(
@@ -151,7 +160,7 @@ final class RefusalText {
             case OVERLAP -> "another journal has some of this partition's names";
             case IN_USE -> "another copy of this journal is serving";
             case UNREGISTERED -> "this journal would replace the registered one, which a start does not do";
-            case FLOOR_TOO_LOW -> "the partition has had a fence that this journal lacks, and its token floor is lower";
+            case FLOOR_TOO_LOW -> "the partition may have had a fence that this journal lacks, above its token floor";
         };
     }
 

@@ -139,10 +139,12 @@ final class RegistryCheck {
         }
     }
 
-    /** Records that a single gateway's journal was created to be the registered one. */
+    /** Records that a single gateway's journal was created to be the registered one. It may still need a second floor. */
     void rememberCreated() {
         if (site.hasSequencer()) {
-            tryUpdate(ignored -> CheckInState.created(site.entryOf(JournalIdentity.of(site.journal()))));
+            final CheckInState created = CheckInState.created(site.entryOf(JournalIdentity.of(site.journal())));
+            final boolean keepsRefusal = site.stored().needsHigherFloor();
+            tryUpdate(state -> keepsRefusal ? created.refused(state.refusal()) : created);
         }
     }
 

@@ -3,19 +3,21 @@ package io.fencegate.app.init;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
-import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.checkin.Objection;
+import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.SilenceWatch;
 import io.fencegate.core.registry.Report;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -26,9 +28,6 @@ import java.util.function.Consumer;
  */
 final class Replacement {
     private static final long POLL_MS = 250;
-
-    /** Within this time, a gateway that reaches the sequencer finds out that it was replaced. */
-    private static final long NOTICE_MS = CheckInSession.IDLE_INTERVAL_MS + CheckInSession.REPORT_INTERVAL_MS;
 
     private final Site site;
     private final Registry registry;
@@ -57,6 +56,9 @@ final class Replacement {
 
     /** A start with a floor creates a journal in place of a lost one, but not of one that serves. */
     void requireAllowedAtStart(final Floor floor) {
+        if (site.stored().needsFloorAbove(floor.token())) {
+            throw RefusalText.ofUnfinished(site, ExitCode.REFUSED, "init was interrupted");
+        }
         if (floor.token() > 0 && isAnotherServing(check.requireHighEnough(floor))) {
             throw new CommandException(
                     ExitCode.REFUSED,
@@ -92,22 +94,28 @@ final class Replacement {
     }
 
     /**
-     * Call this once a single gateway's journal is registered. If it has replaced one that was serving, this waits until
-     * that has noticed.
+     * Call this before a single gateway's journal takes a floor and is registered. A gateway that it replaces raises
+     * fences until it notices, so if one is serving, this stores a refusal that only a second floor ends. Every command
+     * honours that, wherever this one is interrupted.
      *
-     * @param before what the registry knew before
-     * @return whether that gateway may have raised a fence above the new floor meanwhile
+     * @param before what the registry knows
      */
-    boolean awaitLateFences(final Standing before) {
-        if (before.known() == null || !SilenceWatch.isAnotherRecent(before, site.place())) {
-            return false;
+    void expectLateFences(final Standing before, final long floor) {
+        if (before.known() == null
+                || floor <= before.known().floor()
+                || !SilenceWatch.isAnotherRecent(before, site.place())
+                || !site.stored().exists() && !before.known().partition().equals(site.partition())) {
+            return;
         }
-        final long floor = JournalIdentity.of(site.journal()).floor();
-        if (floor <= before.known().floor()) {
-            return false;
+        try {
+            new JournalDirectory(site.journal()).make();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
-        pause(NOTICE_MS);
-        return check.look().filter(now -> now.token() > floor + 1).isPresent();
+        site.checkIns().update(state -> {
+            final long earlier = state.refusal() == null ? 0 : state.refusal().floorRequired();
+            return state.refused(new Refusal(Objection.FLOOR_TOO_LOW, Math.max(earlier, floor + 1)));
+        });
     }
 
     /** Lets the server register a journal with a new floor, as {@code init} would have if the sequencer had responded. */
@@ -128,16 +136,9 @@ final class Replacement {
                     .isEmpty()) {
                 return false;
             }
-            pause(POLL_MS);
+            NewFloor.pause(POLL_MS);
             standing = check.look();
         }
         return true;
-    }
-
-    private static void pause(final long ms) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
-        for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
-            LockSupport.parkNanos(leftNs);
-        }
     }
 }

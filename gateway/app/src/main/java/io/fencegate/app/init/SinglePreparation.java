@@ -1,5 +1,6 @@
 package io.fencegate.app.init;
 
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.init.Preparation.Result;
 import io.fencegate.app.init.RegistryCheck.Finding;
 import io.fencegate.app.launch.DataDirectory;
@@ -68,7 +69,7 @@ final class SinglePreparation implements Preparation.Kind {
         final Finding finding =
                 steps.check().compare(server.get(), floor.equals(Floor.NONE) ? Intent.INTACT : Intent.REPLACE, false);
         if (finding.is(Objection.FLOOR_TOO_LOW) && !floor.isTold() && finding.standing() != null) {
-            // The gateway that this one replaces has gone on serving since the restore.
+            // The gateway that this one replaces has gone on serving since the restore, or since an interrupted init.
             return replace(floor, wait);
         }
         if (finding.refusal() != null) {
@@ -97,6 +98,9 @@ final class SinglePreparation implements Preparation.Kind {
      */
     private Result establish(final Floor floor, final Optional<Standing> before, final Duration wait) {
         final Path journal = site.journal();
+        final long first = Math.max(
+                floor.token(), site.isReadable() ? JournalIdentity.of(journal).floor() : 0);
+        before.ifPresent(standing -> steps.replacement().expectLateFences(standing, first));
         final Result result;
         if (hasJournal()) {
             if (floor.isTold()) {
@@ -107,12 +111,15 @@ final class SinglePreparation implements Preparation.Kind {
             result = steps.create(journal, floor, steps.registration().reserve(journal, floor, wait));
             steps.check().rememberCreated();
         }
-        if (result.isRegistered() && before.isPresent() && steps.replacement().awaitLateFences(before.get())) {
-            JournalIdentity.declare(
-                    site.journalConfig(journal), steps.replacement().floor(Floor.UNTOLD, wait));
-            return new Result(
-                    result.state(), result.journalId(), steps.adopt(journal).isRegistered());
+        if (before.isEmpty() || !site.stored().needsFloorAbove(first)) {
+            return result;
         }
-        return result;
+        if (!result.isRegistered()) {
+            throw RefusalText.ofUnfinished(
+                    site, ExitCode.NOT_REACHABLE, "the sequencer has not responded, or has refused the login");
+        }
+        JournalIdentity.declare(site.journalConfig(journal), steps.replacement().floor(Floor.UNTOLD, wait));
+        return new Result(
+                result.state(), result.journalId(), steps.adopt(journal).isRegistered());
     }
 }

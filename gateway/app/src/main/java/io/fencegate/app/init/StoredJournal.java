@@ -109,6 +109,17 @@ public final class StoredJournal {
                 && !new JournalDirectory(journal).checkpoints().isEmpty();
     }
 
+    /** Returns whether a stored refusal says that fences may lie above the operator's floor of this journal. */
+    boolean needsHigherFloor() {
+        return needsFloorAbove(exists() ? JournalIdentity.of(journal).floor() : 0);
+    }
+
+    /** Returns whether a stored refusal says that fences may lie above a floor. */
+    boolean needsFloorAbove(final long floor) {
+        final Refusal refusal = checkIns().read().refusalAt(floor);
+        return refusal != null && refusal.objection() == Objection.FLOOR_TOO_LOW;
+    }
+
     boolean isDrill() {
         return storedFloor() == TokenFloors.UNREACHABLE;
     }

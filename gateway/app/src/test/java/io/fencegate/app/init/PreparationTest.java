@@ -326,7 +326,7 @@ class PreparationTest {
                 OptionalInt.of(node));
     }
 
-    private static Configuration configuration(final List<String> base, final String... settings) {
+    static Configuration configuration(final List<String> base, final String... settings) {
         return Configuration.of(
                 Settings.all(),
                 List.of(
@@ -340,7 +340,7 @@ class PreparationTest {
                         Source.texts("test", List.of(settings))));
     }
 
-    private static void assertFails(final ExitCode exitCode, final String text, final Executable run) {
+    static void assertFails(final ExitCode exitCode, final String text, final Executable run) {
         final CommandException failure = assertThrows(CommandException.class, run);
         assertEquals(exitCode, failure.exitCode(), failure.getMessage());
         assertTrue(failure.getMessage().contains(text), failure.getMessage());
