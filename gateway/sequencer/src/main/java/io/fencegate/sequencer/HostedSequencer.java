@@ -185,6 +185,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
+    public boolean mayBootstrapWith(final int level) {
+        return bootstrapValue() == 0 || level >= FeatureLevel.GRANT_DELAY;
+    }
+
+    @Override
     public void onBootstrapValueOfAll(final int delayMs) {
         counters.onGrantDelayWanted(Math.min(delayMs, LeaseSettings.GRANT_DELAY_MAX_MS));
     }

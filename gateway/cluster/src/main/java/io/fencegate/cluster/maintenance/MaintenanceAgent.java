@@ -19,6 +19,7 @@ import io.fencegate.cluster.progress.ProgressTracker;
 import io.fencegate.cluster.progress.ProgressTracker.RaftState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.agrona.CloseHelper;
@@ -52,6 +53,7 @@ public final class MaintenanceAgent implements Agent {
     private final ReadinessTracker tracker;
     private final SnapshotTracker snapshots;
     private final MaintenanceCounters counters;
+    private final BitSet membersTooOld = new BitSet();
     private Membership membership;
     private ConsensusCounters consensus;
     private LogCopy logCopy;
@@ -179,7 +181,14 @@ public final class MaintenanceAgent implements Agent {
                 && MembershipTracker.isForeign(status, membership.initialIncarnations())) {
             foreignStatuses++;
         }
-        members.onStatus(clock.time(), status);
+        // A bootstrap needs every member to report that it knows all others, so this prevents it on all of them.
+        final boolean isTooOld = membership.state() == DirectoryState.EMPTY
+                && status.state() == DirectoryState.EMPTY
+                && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
+        membersTooOld.set(status.memberId(), isTooOld);
+        if (!isTooOld) {
+            members.onStatus(clock.time(), status);
+        }
     }
 
     private int checkReadiness(final long nowMs) {
@@ -275,7 +284,11 @@ public final class MaintenanceAgent implements Agent {
             }
             default -> throw new IllegalStateException("unexpected membership step: step=" + decision.step());
         }
-        report(decision.message());
+        report(
+                membership.state() == DirectoryState.EMPTY && !membersTooOld.isEmpty()
+                        ? "does not form a new cluster with members of an earlier release, which would ignore its grant"
+                                + " delay: members=" + membersTooOld + "; upgrade them"
+                        : decision.message());
         return 1;
     }
 

@@ -24,6 +24,11 @@ public interface ServiceHooks {
         return 0;
     }
 
+    /** {@return whether a member that supports this feature level would honour this member's {@link #bootstrapValue}} */
+    default boolean mayBootstrapWith(final int featureLevel) {
+        return true;
+    }
+
     /** Reports the highest {@link #bootstrapValue} of any member. It is first called before Raft starts. */
     default void onBootstrapValueOfAll(final int value) {
         // A service without such a value has nothing to agree on.

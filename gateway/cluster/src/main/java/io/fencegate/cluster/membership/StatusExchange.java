@@ -119,6 +119,11 @@ public final class StatusExchange implements AutoCloseable {
         return refused;
     }
 
+    /** Returns the feature level in a member's latest status, or 0 if it has reported none. */
+    public int featureLevelOf(final int member) {
+        return featureLevels[member];
+    }
+
     /** Returns the highest feature level that all members support according to their latest statuses, at least 1. */
     public int featureLevelOfAll() {
         return Math.max(

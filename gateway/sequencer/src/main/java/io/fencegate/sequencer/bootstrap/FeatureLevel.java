@@ -36,6 +36,9 @@ public final class FeatureLevel {
     /** Gateways check in, and the registry stores their progress. */
     public static final int CHECK_INS = 6;
 
+    /** A node honours a grant delay at the bootstrap, which precedes every level's entry in the log. */
+    public static final int GRANT_DELAY = 6;
+
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = CHECK_INS;
 
