@@ -1,7 +1,9 @@
 package io.fencegate.core.checkin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.fencegate.core.grant.Partition;
@@ -201,6 +203,35 @@ class CheckInRulesTest {
 
         report(first, 1, 1);
         assertEquals("TAKEN", decide(other, CheckInState.initial(0), 0));
+    }
+
+    @ParameterizedTest(name = "floor={0} fence={1}")
+    @CsvSource({"49, 49, FLOOR_TOO_LOW", "49, 50, replaces", "50, 0, replaces"})
+    void aClusterThatFormedWhileTheSequencerWasDownMustCoverTheReportedFence(
+            final long floor, final long fence, final String result) {
+        report(new JournalEntry(Partition.WHOLE, 1, 10, 77, "members"), 1, 9);
+        final Server member = server(Server.Role.MEMBER, new JournalEntry(Partition.WHOLE, 1, floor, 77, "members"));
+
+        assertEquals(result, decide(member, CheckInState.initial(0), fence));
+    }
+
+    @Test
+    void everyChildOfARestoredJournalMustCoverTheReportedFence() {
+        final JournalEntry first = new JournalEntry(new Partition(0, 2), 1, 20, 0, "there");
+        registry.change(new JournalChange(RegistryAction.ADOPT, first), true);
+        final Server sibling = server(Server.Role.SINGLE, new JournalEntry(new Partition(1, 2), 1, 20, 0, "there"));
+
+        assertEquals("FLOOR_TOO_LOW", decide(sibling, CheckInState.initial(0).with(Intent.REPLACE), 0));
+    }
+
+    @Test
+    void aGatewayIsIndependentWhateverItsLocationAndStaysSoAfterARebuild() {
+        final JournalEntry other = journal(2, 0, REGISTERED.location());
+        final CheckInState leftOut = CheckInState.initial(0).with(Intent.INDEPENDENT);
+
+        assertTrue(CheckInRules.isIndependent(other, CheckInState.initial(0), REGISTERED));
+        assertTrue(CheckInRules.isIndependent(other, leftOut, null));
+        assertFalse(CheckInRules.isIndependent(other, leftOut, other));
     }
 
     private void rebuild() {

@@ -1,7 +1,9 @@
 package io.fencegate.replica.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.config.PortFinder;
@@ -20,6 +22,7 @@ import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,6 +32,8 @@ import java.util.concurrent.Future;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies a journal between members while its files change. */
@@ -89,6 +94,27 @@ class JournalTransferTest implements RecoveryHandler, LeaderStatus {
             receiver.connect(address, CLUSTER_ID);
             receiver.copyTo(copy);
             assertNull(JournalVerifier.verify(copy).violation());
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileWhoseSyncHasFailedIsRemovedSoThatTheNextAttemptCopiesIt(@TempDir final Path directory)
+            throws IOException {
+        final Path source = directory.resolve("journal");
+        final Path copy = Files.createDirectory(directory.resolve("copy"));
+        // Linux accepts writes to this device, and fails its sync.
+        final Path file = Files.createSymbolicLink(copy.resolve("writer.origin"), Path.of("/dev/null"));
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
+                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver()) {
+            fillSegments(journal);
+            server.offer(new RetainingDonor(journal, source), Partition.WHOLE, this);
+            receiver.connect(address, CLUSTER_ID);
+
+            assertThrows(SyncFailedException.class, () -> receiver.copyTo(copy));
+            assertFalse(Files.exists(file));
         }
     }
 
