@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code fencegate init} with a sequencer that requires logins, and gateways in processes of their own. */
@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 class InitTest {
     private static final String PATIENTLY = " --check-wait 5m";
 
-    private final List<Spawned> servers = new ArrayList<>();
+    @RegisterExtension
+    private final SpawnedServers servers = new SpawnedServers();
+
     private Path config;
 
     @TempDir
@@ -60,12 +62,6 @@ class InitTest {
                         "client.timeout=2m",
                         "journal.segment.length=1m",
                         "memory.directory=" + Files.createDirectory(root.resolve("memory"))));
-    }
-
-    @AfterEach
-    void stopServers() {
-        servers.forEach(Spawned::terminate);
-        CloseHelper.closeAll(servers);
     }
 
     @Test
@@ -194,8 +190,7 @@ class InitTest {
     }
 
     private Spawned start(final String directory, final String command) throws IOException {
-        servers.add(Spawned.start(root, arguments(directory, command)));
-        return servers.get(servers.size() - 1);
+        return servers.start(root, arguments(directory, command));
     }
 
     private String assertPrints(final int exitCode, final String text, final String directory, final String command) {

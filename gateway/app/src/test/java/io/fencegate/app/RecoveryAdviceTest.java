@@ -19,13 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -38,7 +37,9 @@ class RecoveryAdviceTest {
     private static final Pattern COMMAND =
             Pattern.compile(": fencegate ((?:init|up) .*?)(?: exit=\\d *)?$", Pattern.MULTILINE);
 
-    private final List<Spawned> servers = new ArrayList<>();
+    @RegisterExtension
+    private final SpawnedServers servers = new SpawnedServers();
+
     private Path config;
     private String gatewayOption = "";
 
@@ -54,12 +55,6 @@ class RecoveryAdviceTest {
                         "journal.segment.length=1m",
                         "gateway.warmup=0",
                         "memory.directory=" + Files.createDirectory(root.resolve("memory"))));
-    }
-
-    @AfterEach
-    void stopServers() {
-        servers.forEach(Spawned::terminate);
-        CloseHelper.closeAll(servers);
     }
 
     @Test
@@ -177,8 +172,7 @@ class RecoveryAdviceTest {
         rollBack(partition);
 
         final String advice = commandIn(assertRefused("ROLLED_BACK", start("d", "up" + options)));
-        servers.add(Spawned.start(root, (advice + options + " --config " + config).split(" ")));
-        ready(servers.get(servers.size() - 1));
+        ready(servers.start(root, (advice + options + " --config " + config).split(" ")));
 
         assertStale("d", old);
         acquireAndWrite("d");
@@ -311,8 +305,7 @@ class RecoveryAdviceTest {
     }
 
     private Spawned start(final String directory, final String command) throws IOException {
-        servers.add(Spawned.start(root, arguments(directory, command)));
-        return servers.get(servers.size() - 1);
+        return servers.start(root, arguments(directory, command));
     }
 
     private InProcess run(final int exitCode, final String directory, final String command) {
