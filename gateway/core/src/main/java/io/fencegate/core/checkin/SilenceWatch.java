@@ -5,8 +5,8 @@ import io.fencegate.core.registry.Standing;
 import java.util.List;
 
 /**
- * Tells a server that was killed from one that still serves at another place, by whether it goes on checking in. This
- * only keeps a copy from stopping the original. If it errs, the stamps still let only one of them continue.
+ * Distinguishes a server that was killed from one that still serves at another place, by whether it goes on checking in.
+ * This only keeps a copy from stopping the original. If it errs, the stamps still let only one of them continue.
  *
  * <p>Deterministic; not thread-safe.
  */
