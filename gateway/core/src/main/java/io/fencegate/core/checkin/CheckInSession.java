@@ -202,9 +202,7 @@ public final class CheckInSession {
         }
         final Decision.Accepted accepted = (Decision.Accepted) decision;
         final List<Report> reports = standing.progress().reports();
-        final boolean isPeer = !accepted.replaces()
-                && standing.known() != null
-                && accepted.journal().isSameCluster(standing.known());
+        final boolean isPeer = !accepted.replaces() && isOfRegisteredCluster(accepted.journal());
         final List<Report> displaced = isPeer ? List.of(reports.get(server.member())) : reports;
         final SilenceWatch.Finding finding = accepted.needsSilence() && !hasReported
                 ? silence.observe(displaced, server.place(), standing, nowMs)
@@ -216,6 +214,13 @@ public final class CheckInSession {
         } else {
             accept(accepted);
         }
+    }
+
+    /** Members may list their addresses differently, as while they are restarted in turn with a new list. */
+    private boolean isOfRegisteredCluster(final JournalEntry own) {
+        final JournalEntry known = standing.known();
+        return known != null
+                && (own.isSameCluster(known) || server.role() == Server.Role.MEMBER && known.isReplicated());
     }
 
     private void accept(final Decision.Accepted accepted) {
