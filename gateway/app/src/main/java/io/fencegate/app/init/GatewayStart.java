@@ -12,6 +12,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.StoredCeiling;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.replica.GatewayMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,6 +80,9 @@ final class GatewayStart {
             return given;
         }
         final RegistryCheck check = checkOf(first);
+        if (first.isMember() && given.token() <= 0) {
+            new MemberFiles(first).dropOutdatedPrepared(check);
+        }
         final Floor floor;
         if (first.starter() == Site.Starter.UP) {
             floor = replaces && given.token() <= 0 ? newFloor() : floorOfNew(check, given);
@@ -181,13 +185,46 @@ final class GatewayStart {
         }
         final RegistryCheck check = checkOf(site);
         if (server.get().role() == Server.Role.MEMBER) {
-            return check.compare(server.get(), new MemberFiles(site).hasLog() ? Intent.NONE : Intent.RESEED, true);
+            if (!new MemberFiles(site).hasLog()) {
+                return check.compare(server.get(), Intent.RESEED, true);
+            }
+            final Finding finding = check.compare(server.get(), Intent.NONE, true);
+            if (!isSeededWithoutFences(site, finding)) {
+                return finding;
+            }
+            site.checkIns().update(state -> state.with(Intent.NONE));
+            return check.compare(server.get(), Intent.NONE, true);
         }
         final Intent intent = intentOf(site, floor);
         final Finding finding = check.compare(server.get(), intent, true);
         return finding.refusal() == null && finding.standing() != null
                 ? check.reportImported(finding, intent)
                 : finding;
+    }
+
+    /**
+     * A member may take over any stamp until its first report, and a snapshot of that time would keep this right for good.
+     * So the member loses it once it has a journal, if that lacks a reported fence.
+     */
+    private static boolean isSeededWithoutFences(final Site site, final Finding finding) {
+        final Standing standing = finding.standing();
+        if (finding.refusal() != null
+                || standing == null
+                || standing.known() == null
+                || site.checkIns().read().intent() != Intent.RESEED
+                || isMarked(site)
+                || !site.isReadable()) {
+            return false;
+        }
+        final long reported = standing.progress().tokenHighest();
+        try {
+            // A split's child may lack the name that had its parent's highest token.
+            return standing.known().partition().equals(site.partition())
+                    && finding.server().storedFloor() < reported
+                    && site.stored().extent().fenceHighest() < reported;
+        } catch (final JournalCorruptException replacedByAPeersCopy) {
+            return false;
+        }
     }
 
     private Site newestMember() {

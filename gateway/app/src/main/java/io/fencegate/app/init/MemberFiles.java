@@ -4,7 +4,10 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Formats;
 import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.JournalImport;
 import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.agrona.IoUtil;
 
 /**
  * The changes to a member's directory that follow from a check. Methods throw {@link UncheckedIOException}.
@@ -49,6 +53,39 @@ final class MemberFiles {
                 "If a majority was rolled back or lost, stop all members and run this for the one with the longest"
                         + " journal: " + RefusalText.replaceCommand(site));
         site.checkIns().update(state -> state.refused(null).with(Intent.RESEED));
+    }
+
+    /** Returns the directory of the journal that member 0 has prepared for a new cluster. It may be missing. */
+    Path prepared() {
+        return site.journal().resolveSibling(site.journal().getFileName() + ".init");
+    }
+
+    /**
+     * Deletes a prepared journal if the cluster has formed, with another member's or with this one before a rollback.
+     * Returns whether it did.
+     */
+    boolean dropOutdatedPrepared(final RegistryCheck check) {
+        if (Files.notExists(prepared())) {
+            return false;
+        }
+        final JournalEntry own = site.entryOf(JournalIdentity.of(prepared()));
+        final boolean isOutdated =
+                check.look().filter(standing -> hasFormed(own, standing)).isPresent();
+        if (isOutdated) {
+            IoUtil.delete(prepared().toFile(), false);
+        }
+        return isOutdated;
+    }
+
+    private static boolean hasFormed(final JournalEntry prepared, final Standing standing) {
+        final JournalEntry known = standing.known();
+        if (known == null) {
+            return false;
+        }
+        final boolean hasServed = standing.progress().hasReports();
+        return known.journalId() == prepared.journalId()
+                ? hasServed
+                : prepared.isSameCluster(known) && (hasServed || known.floor() > prepared.floor());
     }
 
     /** Returns whether a call of {@link #found} was interrupted. */

@@ -10,9 +10,7 @@ import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
-import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.journal.Floor;
-import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.storage.PartitionFile;
 import java.io.IOException;
@@ -67,7 +65,7 @@ final class MemberPreparation implements Preparation.Kind {
         final boolean mayCreate = site.member() == 0 && !hasMemberData();
         final Result result;
         if (mayCreate && isPrepared(floor)) {
-            result = isSuperseded() ? empty() : adoptForMember(prepared());
+            result = files.dropOutdatedPrepared(steps.check()) ? empty() : adoptForMember(prepared());
         } else if (mayCreate && (floor.isTold() || !DataDirectory.hadJournal(site.directory()))) {
             if (floor.token() > 0) {
                 steps.check().requireHighEnough(floor);
@@ -130,22 +128,6 @@ final class MemberPreparation implements Preparation.Kind {
         return createForMember(floor, wait);
     }
 
-    /** Drops a prepared journal if the cluster has formed with another member's. */
-    private boolean isSuperseded() {
-        final JournalEntry own = site.entryOf(JournalIdentity.of(prepared()));
-        final boolean isSuperseded = steps.check()
-                .look()
-                .filter(standing -> standing.known() != null
-                        && own.isSameCluster(standing.known())
-                        && standing.known().journalId() != own.journalId()
-                        && (standing.progress().hasReports() || standing.known().floor() > own.floor()))
-                .isPresent();
-        if (isSuperseded) {
-            IoUtil.delete(prepared().toFile(), false);
-        }
-        return isSuperseded;
-    }
-
     private boolean hasIntent(final Intent intent) {
         return site.checkIns().read().intent() == intent;
     }
@@ -202,7 +184,7 @@ final class MemberPreparation implements Preparation.Kind {
     }
 
     private Path prepared() {
-        return sibling(".init");
+        return new MemberFiles(site).prepared();
     }
 
     private Path sibling(final String suffix) {
