@@ -1,6 +1,7 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -35,6 +36,15 @@ class HostsTest {
             final List<String> inside = List.of("nsenter", "-m", "-t", Long.toString(up.pid()));
             write(inside);
             run(inside, "sequencer", "status");
+
+            // Each further driver there would take the place of a partition's.
+            try (Stream<Path> entries = Files.list(Path.of("/proc/" + up.pid() + "/root/dev/shm"))) {
+                assertEquals(
+                        1,
+                        entries.filter(entry -> Files.exists(entry.resolve("cnc.dat")))
+                                .count());
+            }
+            assertFalse(up.err().contains("going on without the registry"), up.err());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.app.init;
 
+import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,6 +48,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     private StartChecks(
             final Configuration configuration,
             final Optional<SealKeyFile> keys,
+            final Function<Configuration, MediaDriver> drivers,
             final Site.Starter starter,
             final Duration wait,
             final boolean replaces,
@@ -56,7 +59,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         this.terminal = terminal;
         isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         endpoints = SequencerRegistry.endpointsOf(configuration);
-        registry = new SequencerRegistry(configuration, keys, Drivers::launchForCheckIns, terminal);
+        registry = new SequencerRegistry(configuration, keys, drivers, terminal);
         agent = new CheckInAgent(registry);
     }
 
@@ -64,17 +67,25 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     public static StartChecks ofGateway(
             final Configuration configuration, final Duration wait, final Terminal terminal) {
         return new StartChecks(
-                configuration, SealKeyFile.configured(configuration), Site.Starter.GATEWAY, wait, false, terminal);
+                configuration,
+                SealKeyFile.configured(configuration),
+                Drivers::launchForCheckIns,
+                Site.Starter.GATEWAY,
+                wait,
+                false,
+                terminal);
     }
 
     /**
      * Returns the checks of {@code fencegate up}, which also does the work of {@code init}.
      *
+     * @param directory its data directory
      * @param ingress the endpoints of its own sequencer; empty if tokens are external
      * @param replaces whether a gateway that would be refused starts with a new floor instead
      */
     public static StartChecks ofUp(
             final Configuration configuration,
+            final Path directory,
             final String ingress,
             final Optional<SealKeyFile> keys,
             final boolean replaces,
@@ -85,6 +96,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
         return new StartChecks(
                 withSequencer(configuration, lacksLogin ? "" : ingress),
                 keys,
+                settings -> Drivers.launchForCheckInsOfUp(settings, directory),
                 Site.Starter.UP,
                 WAIT_OF_UP,
                 replaces,

@@ -104,8 +104,16 @@ public final class Drivers {
      * @throws CommandException USAGE if there is no space
      */
     public static MediaDriver launchForCheckIns(final Configuration configuration) {
-        return launchEmbedded(SharedMemory.of(configuration)
-                .command()
+        return launchForCheckIns(SharedMemory.of(configuration));
+    }
+
+    /** Like {@link #launchForCheckIns(Configuration)} for {@code up}, which leaves small shared memory to its gateways. */
+    public static MediaDriver launchForCheckInsOfUp(final Configuration configuration, final Path directory) {
+        return launchForCheckIns(SharedMemory.of(configuration).besideNodes(directory));
+    }
+
+    private static MediaDriver launchForCheckIns(final SharedMemory memory) {
+        return launchEmbedded(memory.command()
                 .sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"))
                 .asyncExecutorThreadFactory(DriverThreads.named(Thread::new, "check-executor")));
     }

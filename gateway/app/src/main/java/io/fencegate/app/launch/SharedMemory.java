@@ -122,6 +122,16 @@ public final class SharedMemory {
                 : Optional.empty();
     }
 
+    /**
+     * Returns the directory in which the sequencer nodes of {@code up} have their drivers.
+     *
+     * @param directory the data directory
+     */
+    SharedMemory besideNodes(final Path directory) {
+        return new SharedMemory(
+                embeddedNodes(DataDirectory.sequencer(directory)).getParent());
+    }
+
     /** Configures the embedded driver of one command, and checks that it has enough space. */
     MediaDriver.Context command() {
         prepare(parent);

@@ -120,7 +120,7 @@ public final class UpCommand extends ServerCommand {
         // 4. Start the gateways, which check in with that sequencer.
         final String sequencer = endpoints.values().getOrDefault(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), "");
         final StartChecks checks =
-                components.add(StartChecks.ofUp(configuration, sequencer, keys, replaces, terminal()));
+                components.add(StartChecks.ofUp(configuration, directory, sequencer, keys, replaces, terminal()));
         endpoints.with(
                 Settings.CLIENT_GATEWAY_CHANNEL,
                 gateways.launch(aeronDirectory, keys, checks, Pinning.placement(pinning)));
