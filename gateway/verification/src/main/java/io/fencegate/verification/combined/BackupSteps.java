@@ -1,6 +1,7 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.model.PartitionModel;
@@ -20,6 +21,9 @@ final class BackupSteps {
 
     /** A command may wait for the backup that is paused. */
     private static final long PAUSE_MS = 10_000;
+
+    /** A trial gateway's settings name no sequencer. */
+    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", "0=" + Product.SEQUENCER);
 
     private final List<Path> all = new ArrayList<>();
     private final PartitionRun partition;
@@ -108,20 +112,27 @@ final class BackupSteps {
             partition.awaitWrites(1);
         }
         partition.pauseLoad();
-        partition.followers().close();
         final Gateway lost = partition.gateway();
+        final Grant stale = partition.probe().fence(lost);
+        partition.followers().close();
         lost.stop(lost.nodes(), false);
         final Gateway restored = partition.newGateway(lost.nodes().size(), false);
         if (restored.isReplicated()) {
             try (Gateway single = partition.newTrialGateway()) {
-                final String floor = Invocation.field(restoreInto(single, newest.directory), "floorText");
-                servers.importInto(restored, single.nodes().get(0).journal(), List.of("--floor", floor));
+                restoreInto(single, newest.directory, FROM_SEQUENCER);
+                servers.importInto(restored, single.nodes().get(0).journal(), List.of());
             }
         } else {
-            restoreInto(restored, target());
+            restoreInto(restored, target(), List.of());
         }
-        partition.model().restore(newest.range.positionFirst(), newest.range.positionLast());
-        partition.switchTo(restored);
+        continueFrom(restored, newest.range, stale);
+    }
+
+    /** Starts a gateway that has a new token floor and only a range of the records. It must refuse the stale grant. */
+    void continueFrom(final Gateway gateway, final ContentCheck.Range range, final Grant stale) {
+        partition.model().restore(range.positionFirst(), range.positionLast());
+        partition.switchTo(gateway);
+        partition.probe().requireRefused(gateway, stale);
         product.await("a standby to notice the restore", partition.load().logs()::hasNoticedRestore);
         partition.load().expectRestore();
         newest = null;
@@ -134,7 +145,7 @@ final class BackupSteps {
         final int count = 2 * PartitionModel.COUNT;
         try (Gateway parent = partition.newTrialGateway()) {
             final Path directory = parent.nodes().get(0).disk().root();
-            restoreInto(parent, newest.directory);
+            restoreInto(parent, newest.directory, FROM_SEQUENCER);
             product.run("journal", "split", "--partitions", count, "--dir", directory, parent.options());
             for (int index = partition.model().index(); index < count; index += PartitionModel.COUNT) {
                 try (Gateway child = partition.newTrialGateway(new Partition(index, count))) {
@@ -188,7 +199,7 @@ final class BackupSteps {
         }
         partition.checkRetained(range.positionFirst());
         try (Gateway trial = partition.newTrialGateway()) {
-            restoreInto(trial, directory);
+            restoreInto(trial, directory, List.of("--drill"));
             trial.start();
             partition.contents().checkGateway(trial, partition.model(), range.positionLast());
         }
@@ -196,12 +207,12 @@ final class BackupSteps {
         newest = new Backup(directory, range);
     }
 
-    private String restoreInto(final Gateway gateway, final Path backup) {
-        return product.run(
+    private void restoreInto(final Gateway gateway, final Path backup, final List<String> floor) {
+        product.run(
                 "restore",
                 backup,
-                List.of("--json", "--timeout", "1m"),
-                List.of("--sequencer", "0=" + Product.SEQUENCER),
+                List.of("--timeout", "1m"),
+                floor,
                 List.of("--dir", gateway.nodes().get(0).disk().root()),
                 gateway.options());
     }

@@ -14,9 +14,6 @@ import java.util.Random;
 final class ClientSteps {
     private static final Duration TIMEOUT_SHORT = Duration.ofSeconds(1);
 
-    /** About as long as a failover, and well below the timeout of the load. */
-    private static final long STALL_MS = 1_500;
-
     private final PartitionRun partition;
     private final Product product;
     private final ServerSteps servers;
@@ -58,11 +55,6 @@ final class ClientSteps {
                 "the quiet resources to be held", () -> partition.load().logs().quietTurns() >= turns);
     }
 
-    /** The sequencer stalls while jobs are due. */
-    void stallSequencer() {
-        product.pauseSequencer(STALL_MS);
-    }
-
     /** Writes time out at a paused gateway, which then accepts them, or refuses them because its disks are full. */
     void timeOutWrites(final boolean isDiskFull) {
         if (isDiskFull) {
@@ -71,7 +63,7 @@ final class ClientSteps {
         partition.pauseLoad();
         try (FencegateConnection connection = FencegateConnection.connectInBackground(partition.url(TIMEOUT_SHORT));
                 TimedOutWrites tenure = begin(connection, isDiskFull)) {
-            servers.whilePaused(tenure::timeOut);
+            servers.whilePaused(partition.gateway().nodes(), tenure::timeOut);
             product.await("the gateway to respond again", tenure::isGatewayBack);
             if (isDiskFull) {
                 servers.freeDisks();

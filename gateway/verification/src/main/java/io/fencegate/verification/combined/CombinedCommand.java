@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
         description = {
             "Test the packaged product's features together.",
             "Clients write, delete, follow, take over and run jobs on a single and a replicated partition, also"
-                    + " through proxies, while checkpoints, retention, backups, restores, imports, full disks, pauses,"
-                    + " stops and kills happen in random order. The gateways, the readers and every backup are"
+                    + " through proxies, while checkpoints, retention, backups, restores, rollbacks, imports, full disks,"
+                    + " pauses, stops and kills happen in random order. The gateways, the readers and every backup are"
                     + " compared with a model."
                     + " Needs root, nftables and iproute2."
         },

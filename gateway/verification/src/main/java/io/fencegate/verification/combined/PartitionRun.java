@@ -1,9 +1,11 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.Followers;
+import io.fencegate.verification.combined.client.TokenProbe;
 import io.fencegate.verification.combined.client.WriteLoad;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
@@ -16,6 +18,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /** One partition with its gateway, its proxy, its clients and the model of its contents. Not thread-safe. */
 final class PartitionRun implements AutoCloseable {
@@ -28,7 +31,9 @@ final class PartitionRun implements AutoCloseable {
     private final PartitionModel model;
     private final WriteLoad load;
     private final Followers followers;
+    private final TokenProbe probe;
     private Gateway gateway;
+    private Gateway previous;
     private ProxyProcess proxy;
     private int gateways;
     private long trimmed;
@@ -46,6 +51,7 @@ final class PartitionRun implements AutoCloseable {
         model = new PartitionModel(index);
         load = new WriteLoad(model, aeronDirectory, random);
         followers = new Followers(product, model);
+        probe = new TokenProbe(product, aeronDirectory, model);
         product.supervisor().whileWaiting(load::check);
     }
 
@@ -73,6 +79,15 @@ final class PartitionRun implements AutoCloseable {
         return gateway;
     }
 
+    /** Returns the stopped gateway that the current one has replaced. */
+    Gateway previous() {
+        return previous;
+    }
+
+    TokenProbe probe() {
+        return probe;
+    }
+
     ProxyProcess proxy() {
         return proxy;
     }
@@ -93,6 +108,11 @@ final class PartitionRun implements AutoCloseable {
         return new Gateway(product, layout(model.index(), 1, trialPort(), false));
     }
 
+    /** Like {@link #newTrialGateway}, but it checks in as the partition's gateway does. */
+    Gateway newSecondGateway() {
+        return new Gateway(product, layout(model.index(), 1, trialPort(), false), PartitionModel.COUNT, true);
+    }
+
     /** Like {@link #newTrialGateway}, for a journal that is copied from a split. */
     Gateway newTrialGateway(final Partition child) {
         return new Gateway(product, layout(child.index(), 1, trialPort(), true), child.count(), false);
@@ -107,12 +127,14 @@ final class PartitionRun implements AutoCloseable {
         return new Gateway.Layout(name, index, size, port, isNew, settings);
     }
 
-    /** Starts a gateway in place of the current one. The load must be paused, and reconnects only to new addresses. */
+    /** Starts the current gateway, or another in its place. The paused load reconnects only to new addresses. */
     void switchTo(final Gateway next) {
         final boolean isMoved = gateway == null || !gateway.addresses().equals(next.addresses());
         followers.close();
-        if (gateway != null) {
-            gateway.close();
+        if (gateway != null && gateway != next) {
+            gateway.shutDown();
+            CloseHelper.close(previous);
+            previous = gateway;
         }
         gateway = next;
         if (isMoved) {
@@ -201,14 +223,32 @@ final class PartitionRun implements AutoCloseable {
         }
     }
 
-    /** Stops the gateway once each of its journals has every acknowledged record, and has them verified. */
-    void stopAndVerify() {
+    /** Waits until the sequencer has the gateway's progress up to the last acknowledged write. */
+    void awaitReported() {
+        probe.awaitReported(gateway, model.positionLast());
+    }
+
+    /** Pauses the load, and returns a grant that is fenced after all of its writes. The sequencer knows of those. */
+    Grant fenceAndReport() {
+        pauseLoad();
+        final Grant stale = probe.fence(gateway);
+        awaitReported();
+        return stale;
+    }
+
+    /** Pauses the load, and waits until each of the gateway's journals has every acknowledged record. */
+    void awaitCaughtUp() {
         pauseLoad();
         for (final Gateway.Node node : gateway.nodes()) {
             product.await(
                     node.process() + " to catch up",
                     () -> ContentCheck.checkJournal(node.journal(), model).positionLast() >= model.positionLast());
         }
+    }
+
+    /** Stops the gateway once it has caught up, and has its journals verified. */
+    void stopAndVerify() {
+        awaitCaughtUp();
         followers.close();
         gateway.stop(gateway.nodes(), true);
         product.verify(gateway.nodes().stream().map(Gateway.Node::journal).toList());
@@ -219,8 +259,6 @@ final class PartitionRun implements AutoCloseable {
         load.close();
         stopProxy();
         followers.close();
-        if (gateway != null) {
-            gateway.close();
-        }
+        CloseHelper.closeAll(gateway, previous);
     }
 }

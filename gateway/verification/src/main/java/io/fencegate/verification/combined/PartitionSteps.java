@@ -14,20 +14,30 @@ final class PartitionSteps {
 
     private final Terminal terminal;
     private final PartitionRun partition;
-    private final ServerSteps servers;
-    private final BackupSteps backups;
-    private final ClientSteps clients;
+    private final SharedSequencer sequencer;
+    private final Step.Actions actions;
     private final List<Plan.Entry> entries;
     private final Random random;
 
-    PartitionSteps(final Terminal terminal, final PartitionRun partition, final Plan plan, final Random random) {
+    PartitionSteps(
+            final Terminal terminal,
+            final PartitionRun partition,
+            final SharedSequencer sequencer,
+            final Plan plan,
+            final Random random) {
         this.terminal = terminal;
         this.partition = partition;
+        this.sequencer = sequencer;
         this.random = random;
         entries = plan.entries();
-        servers = new ServerSteps(partition, random);
-        backups = new BackupSteps(partition, servers, random);
-        clients = new ClientSteps(partition, servers, random);
+        final ServerSteps servers = new ServerSteps(partition, random);
+        final BackupSteps backups = new BackupSteps(partition, servers, random);
+        actions = new Step.Actions(
+                servers,
+                backups,
+                new RollbackSteps(partition, servers, backups, random),
+                new SequencerSteps(partition, sequencer, random),
+                new ClientSteps(partition, servers, random));
     }
 
     /**
@@ -38,13 +48,13 @@ final class PartitionSteps {
     void run(final Totals totals) {
         String current = "start of " + this;
         try {
-            partition.switchTo(partition.newGateway(1, true));
-            clients.awaitQuietTurn();
+            sequencer.runStep(false, this::begin);
             for (int i = 0; i < entries.size(); i++) {
                 if (entries.get(i).partition() == partition.model().index()) {
                     current = "step " + (i + 1) + "/" + entries.size() + " " + entries.get(i);
                     final long fromNs = System.nanoTime();
-                    take(entries.get(i).step());
+                    final Step step = entries.get(i).step();
+                    sequencer.runStep(step.losesLeases(), () -> take(step));
                     terminal.printNotice(
                             current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
                     totals.onStep();
@@ -57,12 +67,19 @@ final class PartitionSteps {
         }
     }
 
+    /** Like a step, this leaves the load paused. */
+    private void begin() {
+        partition.switchTo(partition.newGateway(1, true));
+        actions.clients().awaitQuietTurn();
+        partition.pauseLoad();
+    }
+
     private void take(final Step step) {
         partition.awaitWrites(1 + random.nextInt(WRITES_BETWEEN_STEPS_MAX));
         partition.awaitTurns();
-        step.run(new Step.Actions(servers, backups, clients));
+        step.run(actions);
         if (random.nextInt(6) == 0) {
-            clients.writeQuietResources();
+            actions.clients().writeQuietResources();
         }
         if (random.nextBoolean()) {
             partition.check();
@@ -74,13 +91,11 @@ final class PartitionSteps {
 
     private void finish(final Totals totals) {
         partition.stopAndVerify();
-        backups.verifyAll();
+        actions.backups().verifyAll();
         final ContentCheck.Range range =
                 ContentCheck.checkJournal(partition.gateway().nodes().get(0).journal(), partition.model());
         partition.close();
-        totals.add(partition, backups.count(), range);
-        totals.addCeilingsApplied(servers.ceilingsApplied());
-        totals.addTimeoutsSettled(clients.timeoutsSettled());
+        totals.add(partition, actions, range);
     }
 
     @Override

@@ -25,8 +25,14 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
     private static final int REPLICATED = 1;
 
     /** The steps that have found faults on a replicated gateway, and the ones that these depend on. */
-    private static final List<Step> SHORT_REPLICATED =
-            List.of(Step.RETAIN, Step.KILL, Step.RESTART_ON_FULL_DISK, Step.BACKUP_STOPPED, Step.RESTORE);
+    private static final List<Step> SHORT_REPLICATED = List.of(
+            Step.RETAIN,
+            Step.KILL,
+            Step.RESTART_ON_FULL_DISK,
+            Step.BACKUP_STOPPED,
+            Step.RESURRECT,
+            Step.ROLL_BACK_MEMBER,
+            Step.REBUILD_SEQUENCER);
 
     private static final List<Step> SHORT_SINGLE = List.of(
             Step.CHECKPOINT,
@@ -37,6 +43,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             Step.TIME_OUT_ON_FULL_DISK,
             Step.BACKUP_ACROSS_RETENTION,
             Step.RESTORE,
+            Step.ROLL_BACK,
             Step.SPLIT,
             Step.STALL_SEQUENCER,
             Step.RESTART_PROXY);

@@ -5,7 +5,6 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -19,6 +18,7 @@ final class Round {
     private final List<Product> products = new ArrayList<>();
     private final List<PartitionSteps> partitions = new ArrayList<>();
     private final Product product;
+    private final SharedSequencer sequencer;
 
     Round(
             final Terminal terminal,
@@ -27,14 +27,16 @@ final class Round {
             final Plan plan,
             final Random random) {
         this.product = product;
-        products.add(product);
+        products.add(product.forOtherThread());
+        sequencer = new SharedSequencer(products.get(0));
+        product.supervisor().whileWaiting(sequencer::supervise);
         for (int index = 0; index < PartitionModel.COUNT; index++) {
             final Product own = product.forOtherThread();
             own.supervisor().whileWaiting(this::checkNotFailed);
             products.add(own);
             final PartitionRun partition =
                     new PartitionRun(own, aeronDirectory, index, plan.settings(), new Random(random.nextLong()));
-            partitions.add(new PartitionSteps(terminal, partition, plan, new Random(random.nextLong())));
+            partitions.add(new PartitionSteps(terminal, partition, sequencer, plan, new Random(random.nextLong())));
         }
     }
 
@@ -46,8 +48,7 @@ final class Round {
     void run(final Totals totals) {
         final List<Thread> threads = new ArrayList<>();
         try {
-            final SupervisedServer sequencer = product.startSequencer();
-            product.await("the sequencer to be ready", sequencer::isReady);
+            sequencer.start();
             partitions.forEach(partition -> threads.add(start(partition, totals)));
             // Every wait of a partition has a time limit of its own.
             product.supervisor()
@@ -56,7 +57,7 @@ final class Round {
                             Long.MAX_VALUE,
                             () -> threads.stream().noneMatch(Thread::isAlive));
             if (failure.get() == null) {
-                sequencer.stop();
+                sequencer.stop(true);
             }
         } catch (final CommandException failed) {
             failure.compareAndSet(null, Product.violation("sequencer: " + failed.getMessage()));

@@ -148,11 +148,10 @@ final class ServerSteps {
         partition.gateway().nodes().forEach(node -> node.disk().free());
     }
 
-    /** Runs an action while every node has SIGSTOP. */
-    void whilePaused(final Runnable action) {
-        final List<ChildProcess> processes = partition.gateway().nodes().stream()
-                .map(node -> node.process().server().process())
-                .toList();
+    /** Runs an action while nodes have SIGSTOP. */
+    void whilePaused(final List<Gateway.Node> nodes, final Runnable action) {
+        final List<ChildProcess> processes =
+                nodes.stream().map(node -> node.process().server().process()).toList();
         processes.forEach(ChildProcess::suspend);
         try {
             action.run();

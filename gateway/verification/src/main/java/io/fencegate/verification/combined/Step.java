@@ -22,12 +22,23 @@ enum Step {
     SPLIT(1, steps -> steps.backups.split()),
     IMPORT(1, steps -> steps.servers.importJournal()),
     QUIET_SPELL(3, steps -> steps.clients.quietSpell()),
-    STALL_SEQUENCER(1, steps -> steps.clients.stallSequencer()),
+    ROLL_BACK(2, steps -> steps.rollbacks.rollBack()),
+    ROLL_BACK_MEMBER(2, steps -> steps.rollbacks.rollBackMember()),
+    COPY(1, steps -> steps.rollbacks.copy()),
+    RESURRECT(1, steps -> steps.rollbacks.resurrect()),
+    STALL_SEQUENCER(1, steps -> steps.sequencer.stall()),
+    REBUILD_SEQUENCER(1, steps -> steps.sequencer.rebuild()),
+    ROLL_BACK_SEQUENCER(1, steps -> steps.sequencer.rollBack()),
     TIME_OUT(1, steps -> steps.clients.timeOutWrites(false)),
     TIME_OUT_ON_FULL_DISK(2, steps -> steps.clients.timeOutWrites(true));
 
     /** What carries out the steps of one partition. */
-    record Actions(ServerSteps servers, BackupSteps backups, ClientSteps clients) {}
+    record Actions(
+            ServerSteps servers,
+            BackupSteps backups,
+            RollbackSteps rollbacks,
+            SequencerSteps sequencer,
+            ClientSteps clients) {}
 
     private final int weight;
     private final Consumer<Actions> action;
@@ -40,6 +51,11 @@ enum Step {
     /** Returns its share of the steps that are drawn at random. */
     int weight() {
         return weight;
+    }
+
+    /** Returns whether the sequencer loses data in it. */
+    boolean losesLeases() {
+        return this == REBUILD_SEQUENCER || this == ROLL_BACK_SEQUENCER;
     }
 
     void run(final Actions actions) {

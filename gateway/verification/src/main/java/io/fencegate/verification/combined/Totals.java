@@ -26,25 +26,19 @@ final class Totals {
     private long jobShutdowns;
     private long ceilingsApplied;
     private long timeoutsSettled;
+    private long directoriesRefused;
+    private long staleRefused;
 
     synchronized void onStep() {
         steps++;
     }
 
-    synchronized void addCeilingsApplied(final int count) {
-        ceilingsApplied += count;
-    }
-
-    synchronized void addTimeoutsSettled(final int count) {
-        timeoutsSettled += count;
-    }
-
     /** Adds a partition at the end of its round, with what one of its journals then holds. */
-    synchronized void add(final PartitionRun partition, final int backupCount, final ContentCheck.Range journal) {
+    synchronized void add(final PartitionRun partition, final Step.Actions actions, final ContentCheck.Range journal) {
         acknowledged += partition.load().acknowledged();
         refusedAsFull += partition.load().refusedAsFull();
         followed += partition.followers().printed();
-        backups += backupCount;
+        backups += actions.backups().count();
         reclaims += journal.reclaims();
         trimmed += partition.trimmed();
         final LogLoad logs = partition.load().logs();
@@ -59,6 +53,10 @@ final class Totals {
         ticks += partition.load().ticks();
         jobShutdowns += partition.load().jobShutdowns();
         keptRead += partition.contents().keptRead();
+        ceilingsApplied += actions.servers().ceilingsApplied();
+        timeoutsSettled += actions.clients().timeoutsSettled();
+        directoriesRefused += actions.rollbacks().refusals();
+        staleRefused += partition.probe().staleRefused();
     }
 
     synchronized ResultLine addTo(final ResultLine line) {
@@ -81,6 +79,8 @@ final class Totals {
                 .with("ticks", ticks)
                 .with("jobShutdowns", jobShutdowns)
                 .with("ceilingsApplied", ceilingsApplied)
-                .with("timeoutsSettled", timeoutsSettled);
+                .with("timeoutsSettled", timeoutsSettled)
+                .with("directoriesRefused", directoriesRefused)
+                .with("staleRefused", staleRefused);
     }
 }

@@ -91,7 +91,7 @@ final class ProxiesRun {
 
     /** Runs the test and adds its counts to a summary. It throws a VIOLATION, after which the servers may still run. */
     void run(final String aeronDirectory, final int faults, final ResultLine summary) {
-        final SupervisedServer sequencer = product.startSequencer();
+        final SupervisedServer sequencer = product.startSequencer(List.of());
         proxies.forEach(ProxyProcess::start);
         gateway.start();
         product.await("the sequencer to be ready", sequencer::isReady);

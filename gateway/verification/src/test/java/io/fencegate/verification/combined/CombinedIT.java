@@ -47,8 +47,10 @@ class CombinedIT {
         assertTrue(summary.get("quietTurns") >= 4, run::toString);
         assertTrue(summary.get("viewed") > 1_000, run::toString);
         assertTrue(summary.get("historyChanges") > 0, run::toString);
-        // A random round may have no step for it.
+        // A random round may have no step for these.
         assertTrue(TestForm.IS_FULL || summary.get("timeoutsSettled") > 0, run::toString);
+        assertTrue(TestForm.IS_FULL || summary.get("directoriesRefused") >= 4, run::toString);
+        assertTrue(TestForm.IS_FULL || summary.get("staleRefused") >= 4, run::toString);
         // A random round may have durability disk, and so no ceiling.
         assertTrue(TestForm.IS_FULL || summary.get("ceilingsApplied") > 0, run::toString);
     }

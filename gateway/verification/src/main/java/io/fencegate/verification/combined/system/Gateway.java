@@ -26,6 +26,9 @@ public final class Gateway implements AutoCloseable {
      */
     public static final long LOW_SPACE_BYTES = 300 << 20;
 
+    /** On a busy machine the sequencer may respond late, and a server would then start unchecked. */
+    static final List<String> PATIENTLY = List.of("--check-wait", "2m");
+
     private static final String RESERVE = "1g";
 
     private static final int PORTS_PER_MEMBER = 10;
@@ -47,9 +50,10 @@ public final class Gateway implements AutoCloseable {
      *
      * @param process its process
      * @param disk its data directory
+     * @param data the directory that has all of its state
      * @param journal its journal
      */
-    public record Node(SupervisedServer process, Disk disk, Path journal) {}
+    public record Node(SupervisedServer process, Disk disk, Path data, Path journal) {}
 
     /**
      * What a gateway is started with.
@@ -72,8 +76,8 @@ public final class Gateway implements AutoCloseable {
      * Like {@link #Gateway(Product, Layout)}.
      *
      * @param partitions their number
-     * @param usesInit whether {@code fencegate init} precedes every start, in place of a first {@code --floor 0}, and
-     *     {@code metrics.listen} is probed after it
+     * @param usesInit whether it checks in with the sequencer. {@code fencegate init} then precedes every start, in
+     *     place of a first {@code --floor 0}, and {@code metrics.listen} is probed after it.
      */
     public Gateway(final Product product, final Layout layout, final int partitions, final boolean usesInit) {
         this.product = product;
@@ -91,10 +95,12 @@ public final class Gateway implements AutoCloseable {
             }
             if (usesInit) {
                 args.addAll(List.of("--set", Settings.METRICS_LISTEN.name() + "=" + endpoint(i, METRICS_PORT_OFFSET)));
+                args.addAll(PATIENTLY);
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
-            final Path journal = disk.root().resolve(isReplicated() ? "gateway/node" + i + "/journal" : "journal");
-            nodes.add(new Node(product.server(name, args, options, floor), disk, journal));
+            final Path data = disk.root().resolve(isReplicated() ? "gateway" : "journal");
+            final Path journal = isReplicated() ? data.resolve("node" + i + "/journal") : data;
+            nodes.add(new Node(product.server(name, args, options, floor), disk, data, journal));
         }
         final List<Object> driverArgs =
                 List.of("driver", "--dir", nodes.get(0).disk.root());
@@ -105,6 +111,9 @@ public final class Gateway implements AutoCloseable {
         final Map<String, String> settings = new TreeMap<>(layout.settings());
         settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
+        if (usesInit) {
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), "0=" + Product.SEQUENCER);
+        }
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
             settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
@@ -112,8 +121,10 @@ public final class Gateway implements AutoCloseable {
             settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), endpoint(0, 0));
             settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), endpoint(0, 1));
         }
-        return settings.entrySet().stream()
-                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
+        final Stream<String> own =
+                settings.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue());
+        return Stream.concat(own, Stream.of(product.sealKey()))
+                .flatMap(setting -> Stream.of("--set", setting))
                 .toList();
     }
 
@@ -159,10 +170,8 @@ public final class Gateway implements AutoCloseable {
         // The member that has an imported journal must register it before member 0 asks for a new one.
         down.stream()
                 .sorted(Comparator.comparing(node -> Files.notExists(node.journal)))
-                .forEach(this::init);
-        if (driver != null) {
-            product.supervisor().start(List.of(driver));
-        }
+                .forEach(node -> product.run(initArguments(node)));
+        startDriver();
         product.supervisor().start(nodes.stream().map(Node::process).toList());
         for (final Node node : down) {
             final String metrics = endpoint(nodes.indexOf(node), METRICS_PORT_OFFSET);
@@ -170,13 +179,15 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void init(final Node node) {
-        product.run(
-                "init",
-                List.of("--dir", node.disk.root()),
-                isReplicated() ? List.of("--node", nodes.indexOf(node)) : List.of(),
-                List.of("--set", Settings.CLIENT_SEQUENCER_ENDPOINTS.name() + "=0=" + Product.SEQUENCER),
-                options);
+    void startDriver() {
+        if (driver != null) {
+            product.supervisor().start(List.of(driver));
+        }
+    }
+
+    Object[] initArguments(final Node node) {
+        final List<Object> member = isReplicated() ? List.of("--node", nodes.indexOf(node)) : List.of();
+        return new Object[] {"init", "--dir", node.disk.root(), member, options, PATIENTLY};
     }
 
     /** Stops some nodes, with SIGTERM or SIGKILL. */
@@ -190,13 +201,18 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    /** Kills its processes and removes its disks. */
-    @Override
-    public void close() {
+    /** Ends all of its processes, and keeps its disks. */
+    public void shutDown() {
         stop(nodes, false);
         if (driver != null && driver.isReady()) {
             driver.stop();
         }
+    }
+
+    /** Ends all of its processes, and removes its disks. */
+    @Override
+    public void close() {
+        shutDown();
         nodes.forEach(node -> Shell.run("umount", "--lazy", node.disk.root().toString()));
     }
 

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -41,7 +40,6 @@ public final class Product {
     private final Path root;
     private final AtomicInteger commands;
     private final boolean runsInProcess;
-    private final AtomicReference<ChildProcess> sequencerProcess;
 
     /**
      * Creates a seal key in the existing directory that holds all files of a round.
@@ -50,7 +48,7 @@ public final class Product {
      *     the installation is this JVM's own build
      */
     public Product(final Installation installation, final Path root, final boolean runsInProcess) {
-        this(installation, root, runsInProcess, new AtomicInteger(), new AtomicReference<>());
+        this(installation, root, runsInProcess, new AtomicInteger());
         SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
@@ -58,9 +56,7 @@ public final class Product {
             final Installation installation,
             final Path root,
             final boolean runsInProcess,
-            final AtomicInteger commands,
-            final AtomicReference<ChildProcess> sequencerProcess) {
-        this.sequencerProcess = sequencerProcess;
+            final AtomicInteger commands) {
         this.runsInProcess = runsInProcess;
         this.installation = installation;
         this.root = root;
@@ -69,7 +65,7 @@ public final class Product {
 
     /** Returns a product with the same files and a supervisor of its own. */
     public Product forOtherThread() {
-        return new Product(installation, root, runsInProcess, commands, sequencerProcess);
+        return new Product(installation, root, runsInProcess, commands);
     }
 
     /** Returns the directory that holds all files. */
@@ -77,42 +73,49 @@ public final class Product {
         return root;
     }
 
-    /** Starts the sequencer, without waiting for it. */
-    public SupervisedServer startSequencer() {
+    /** Returns the sequencer's data directory. */
+    public Path sequencerDirectory() {
+        return root.resolve("sequencer");
+    }
+
+    /** Starts the sequencer with further options, without waiting for it. */
+    public SupervisedServer startSequencer(final List<String> options) {
+        final String members = Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER;
         final SupervisedServer sequencer = server(
                 "sequencer",
-                List.of("sequencer", "--node", "0", "--dir", root.resolve("sequencer"), "--set"),
-                List.of(Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER),
+                List.of(
+                        "sequencer",
+                        "--node",
+                        "0",
+                        "--dir",
+                        sequencerDirectory(),
+                        "--set",
+                        members,
+                        "--set",
+                        sealKey()),
+                options,
                 List.of());
         sequencer.server().start();
-        sequencerProcess.set(sequencer.server().process());
         return sequencer;
     }
 
-    /** Sends the sequencer SIGSTOP, and SIGCONT after a time. The threads of a round do so one at a time. */
-    public void pauseSequencer(final long durationMs) {
-        synchronized (sequencerProcess) {
-            sequencerProcess.get().suspend();
-            try {
-                supervisor.sleep(durationMs);
-            } finally {
-                sequencerProcess.get().resume();
-            }
-        }
+    /** Returns the setting of the seal key, as {@code name=value}. */
+    String sealKey() {
+        return Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root);
     }
 
     /** Returns a stopped server, which is supervised from now on. */
     SupervisedServer server(
             final String name, final List<?> args, final List<String> options, final List<String> firstStartOptions) {
-        final List<String> key = List.of("--set", Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root));
         final List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(launcher(Stream.of(args, options, key).flatMap(List::stream)));
+        command.addAll(launcher(expand(args, options)));
         return supervisor.add(new SupervisedServer(name, root.resolve("log"), command, firstStartOptions));
     }
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
-        final String name = "command" + commands.incrementAndGet() + "-" + args[0];
+        final String name = "command" + commands.incrementAndGet() + "-"
+                + expand(args).findFirst().orElseThrow();
         final List<String> command = launcher(expand(args));
         return new Invocation(
                 "fencegate " + Stream.of(args).map(Object::toString).toList(),

@@ -17,7 +17,8 @@ public final class ProxyProcess {
                         "proxy.listen=127.0.0.1:" + portOf(index),
                         "client.sequencer.endpoints=0=" + Product.SEQUENCER,
                         "client.gateway.channel=" + channels,
-                        "client.timeout=5s")
+                        "client.timeout=5s",
+                        product.sealKey())
                 .flatMap(setting -> Stream.of("--set", setting))
                 .toList();
         process = product.server(name, List.of("proxy", "--dir", product.root().resolve(name)), options, List.of());

@@ -5,7 +5,9 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.verification.harness.Await;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ public class SupervisedServer {
     private final List<Integer> exits = new ArrayList<>();
 
     private Set<ExitCode> toleratedExits = Set.of();
+    private long logOffset;
     private long exitedNs;
     private boolean isRestartDue;
 
@@ -64,6 +67,7 @@ public class SupervisedServer {
 
     private ChildProcess launch() {
         isRestartDue = false;
+        logOffset = log().toFile().length();
         return launcher.get();
     }
 
@@ -144,13 +148,23 @@ public class SupervisedServer {
         return server;
     }
 
-    private List<String> logTail() {
-        try {
-            final List<String> lines = Files.readAllLines(logs.resolve(name + ".log"));
-            return lines.subList(Math.max(0, lines.size() - 3), lines.size());
+    /** Returns what the current or last process has logged. */
+    public String logOfRun() {
+        try (InputStream log = Files.newInputStream(log())) {
+            log.skipNBytes(logOffset);
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    private List<String> logTail() {
+        final List<String> lines = logOfRun().lines().toList();
+        return lines.subList(Math.max(0, lines.size() - 3), lines.size());
+    }
+
+    private Path log() {
+        return logs.resolve(name + ".log");
     }
 
     @Override

@@ -1,0 +1,75 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.core.grant.Grant;
+import io.fencegate.verification.combined.client.TokenProbe;
+import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.combined.system.Snapshot;
+import java.time.Duration;
+import java.util.Random;
+
+/** What happens to the sequencer while a partition's gateway runs on. Not thread-safe. */
+final class SequencerSteps {
+    /** About as long as a failover, and well below the timeout of the load. */
+    private static final long STALL_MS = 1_500;
+
+    /** Longer than a rebuild takes, and than the load holds a lock. */
+    private static final Duration TTL = Duration.ofSeconds(8);
+
+    private final PartitionRun partition;
+    private final SharedSequencer sequencer;
+    private final TokenProbe probe;
+    private final Random random;
+
+    SequencerSteps(final PartitionRun partition, final SharedSequencer sequencer, final Random random) {
+        this.partition = partition;
+        this.sequencer = sequencer;
+        this.random = random;
+        probe = partition.probe();
+    }
+
+    /** The sequencer stalls while jobs are due. */
+    void stall() {
+        sequencer.pause(STALL_MS);
+    }
+
+    /** The sequencer is lost while a lease is held. The new one must wait for that to end, and issue higher tokens. */
+    void rebuild() {
+        if (random.nextBoolean()) {
+            partition.pauseLoad();
+        }
+        partition.awaitReported();
+        final long requestedNs = System.nanoTime();
+        final Grant held = probe.acquire(TTL);
+        sequencer.rebuild(TTL);
+        probe.awaitSuccessor(held);
+        final Duration elapsed = Duration.ofNanos(System.nanoTime() - requestedNs);
+        if (elapsed.compareTo(TTL) < 0) {
+            throw Product.violation(held.resource() + " has two holders: its lease of " + TTL.toMillis()
+                    + " ms was granted again after " + elapsed.toMillis() + " ms");
+        }
+        probe.awaitTokenAbove(held);
+        partition.awaitReported();
+    }
+
+    /**
+     * The sequencer's directory comes back after a restart or a rebuild. Nothing protects the leases that it lacks, so
+     * none is held until the gateway has raised its tokens.
+     */
+    void rollBack() {
+        partition.pauseLoad();
+        probe.awaitNoLeases();
+        sequencer.stop(random.nextBoolean());
+        final Snapshot snapshot = new Snapshot(sequencer.directory());
+        sequencer.start();
+        if (random.nextInt(3) == 0) {
+            rebuild();
+        }
+        partition.awaitWrites(BackupSteps.WRITES_PER_SEGMENT / 4);
+        final Grant fenced = partition.fenceAndReport();
+        sequencer.stop(random.nextBoolean());
+        snapshot.rollBack(random.nextBoolean());
+        sequencer.start();
+        probe.awaitTokenAbove(fenced);
+        partition.awaitReported();
+    }
+}

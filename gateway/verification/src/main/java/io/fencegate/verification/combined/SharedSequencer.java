@@ -1,0 +1,83 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.config.Settings;
+import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.SupervisedServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/** The sequencer of a round, on which the threads of all partitions act. Thread-safe. */
+final class SharedSequencer {
+    private final ReadWriteLock turns = new ReentrantReadWriteLock(true);
+    private final Product product;
+    private SupervisedServer node;
+
+    /** Starts nothing yet. Nothing else may use the product's supervisor. */
+    SharedSequencer(final Product product) {
+        this.product = product;
+    }
+
+    /**
+     * Runs a partition's step. One in which the sequencer loses data runs alone, because nothing detects a gateway that
+     * is rolled back together with it.
+     */
+    void runStep(final boolean isAlone, final Runnable step) {
+        final Lock turn = isAlone ? turns.writeLock() : turns.readLock();
+        turn.lock();
+        try {
+            step.run();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    Path directory() {
+        return product.sequencerDirectory();
+    }
+
+    /** Starts it, and waits until it is ready. */
+    void start() {
+        start(List.of());
+    }
+
+    private synchronized void start(final List<String> options) {
+        node = product.startSequencer(options);
+        product.await("the sequencer to be ready", node::isReady);
+    }
+
+    /** Stops it with SIGTERM or SIGKILL. */
+    synchronized void stop(final boolean isClean) {
+        if (isClean) {
+            node.stop();
+        } else {
+            node.kill();
+        }
+    }
+
+    /** Kills it, and follows the manual's procedure for a lost one. */
+    void rebuild(final Duration grantDelay) {
+        stop(false);
+        Shell.run("rm", "-r", directory().toString());
+        start(List.of("--set", Settings.SEQUENCER_GRANT_DELAY.name() + "=" + grantDelay.toMillis() + "ms"));
+    }
+
+    /** Sends it SIGSTOP, and SIGCONT after a time. */
+    synchronized void pause(final long durationMs) {
+        node.server().process().suspend();
+        try {
+            product.supervisor().sleep(durationMs);
+        } finally {
+            node.server().process().resume();
+        }
+    }
+
+    /** Throws a VIOLATION if it has exited by itself. */
+    synchronized void supervise() {
+        node.supervise();
+    }
+}
