@@ -39,7 +39,9 @@ class CheckInModelTest {
             new Exploration(new Scope(1, 0, "late request, rebuild, roll back", 1, 3, 1), 12_000),
             new Exploration(new Scope(2, 0, "restore", 1, 2, 1), 10_000),
             new Exploration(new Scope(2, 0, "copy, rebuild", 2, 2, 1), 50_000),
-            new Exploration(new Scope(1, 1, "copy, replace, roll back", 3, 2, 1), 17_000));
+            new Exploration(new Scope(1, 1, "copy, replace, roll back", 3, 2, 1), 17_000),
+            new Exploration(new Scope(1, 1, "copy, --floor 0, rebuild", 3, 2, 1), 21_000),
+            new Exploration(new Scope(1, 0, "restore, --floor 0, rebuild, roll back", 2, 2, 1), 74_000));
 
     private static final List<Rule> RULES = List.of(
             new Rule("another stamp is refused", COVERED, new Scope(2, 0, "copy", 1, 1, 1)),
