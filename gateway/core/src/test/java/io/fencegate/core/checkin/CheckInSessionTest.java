@@ -315,6 +315,62 @@ class CheckInSessionTest {
         assertEquals(Phase.REPORTING, gateway.start().settle());
     }
 
+    @Test
+    void aReportNamesTheHighestFenceOrTheFloor() {
+        gateway.open();
+        assertEquals(CheckIn.Kind.REPORT, gateway.request().kind());
+        assertEquals(gateway.fence, gateway.request().tokenRaise());
+
+        gateway.floor = Token.of(3, 1);
+        gateway.start().exchange();
+        assertEquals(gateway.floor - 1, gateway.request().tokenHighest());
+    }
+
+    @ParameterizedTest(name = "it has lost its registry: {0}")
+    @ValueSource(booleans = {false, true})
+    void eachLossOfASequencerSkipsAStepOfTokens(final boolean losesRegistry) {
+        assertEquals(0, tokens.termOffset());
+        for (long losses = 1; losses <= 2; losses++) {
+            // Only a lock has this token.
+            tokens.next();
+            gateway.position++;
+            gateway.settle();
+            final long count = gateway.stored.pending().count();
+            final JournalRegistry keptRegistry = registry;
+            final TokenSequence keptTokens = tokens;
+            rebuildSequencer();
+            registry = losesRegistry ? registry : keptRegistry;
+            tokens = losesRegistry ? keptTokens : tokens;
+
+            for (int i = 0; i < 3; i++) {
+                gateway.exchange();
+            }
+
+            assertEquals(losses * STEP, tokens.termOffset());
+            assertTrue(gateway.request().next().count() >= count);
+        }
+    }
+
+    @Test
+    void aRefusalStoresTheSequencersTokenAndKeepsTheIntentOfInit() {
+        tokens.raiseAbove(Token.of(3 * STEP, 1));
+        gateway.stored = gateway.stored.with(Intent.REPLACE);
+
+        final Host snapshot = rolledBack();
+
+        assertEquals(tokens.peek(), snapshot.stored.tokenKnown());
+        assertEquals(Intent.REPLACE, snapshot.stored.intent());
+    }
+
+    @Test
+    void theEndOfARefusalIsStoredBeforeTheServerStarts() {
+        gateway.stored = gateway.stored.refused(new Refusal(Objection.IN_USE, 1));
+
+        assertEquals(Phase.ACCEPTED, gateway.start().exchange());
+
+        assertNull(gateway.stored.refusal());
+    }
+
     private Phase afterCheckInOfOriginal(final Host copy) {
         nowMs += CheckInSession.IDLE_INTERVAL_MS;
         gateway.exchange();
