@@ -16,6 +16,11 @@ interface Deployment {
         return List.of();
     }
 
+    /** Whether a rebuild of the sequencer now would hide no outdated directory. */
+    default boolean maySequencerBeLost() {
+        return true;
+    }
+
     /** Starts the gateway for the first time. */
     default void start() {
         processes().forEach(Actor::start);

@@ -103,7 +103,7 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
         cluster.newestLeader().readJournal(handler);
     }
 
-    private void kill(final SimulatedMember member, final boolean isPowerLost, final long downNs) {
+    void kill(final SimulatedMember member, final boolean isPowerLost, final long downNs) {
         if (member.isUp()) {
             tally.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
             history.add(Event.at(agenda.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
@@ -139,7 +139,7 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
                 tally.count(FaultKind.MEMBER_ROLLED_BACK);
                 kill(leader, false, leaderDownNs);
                 kill(member, false, 0);
-                member.putBack(snapshot);
+                member.attach(snapshot, true);
             }
         });
     }

@@ -6,6 +6,7 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
@@ -59,6 +60,7 @@ public final class Simulation {
     /** Scales the amount of a take-over to an absence of up to 2 s. */
     private static final long TAKE_OVER_UNIT_NS = 2_000;
 
+    private static final long HOLDERS_CHECKED_NS = 8_000_000_000L;
     private static final int TAKE_OVER_WRITES = 2;
     private static final int INIT_CLIENTS = 3;
     private static final long SETTLE_STEP_NS = 1_030_000_000L;
@@ -116,18 +118,21 @@ public final class Simulation {
 
     private Deployment deploy(final GatewaySettings ofGateway) {
         final Chance own = chance.of("gateway");
+        final SiteContext sites = new SiteContext(
+                agenda, network, this::nodes, settings, new CheckInChecker(agenda, tally, findings), tally, history);
         if (settings.replicas().isReplicated()) {
             final ReplicaCluster members =
                     new ReplicaCluster(agenda, network, settings.replicas(), ofGateway, own, tally, history);
             if (plan.has(StimulusKind.UPGRADE_MEMBERS)) {
                 members.members().forEach(SimulatedMember::startUnnumbered);
             }
-            return new ReplicatedDeployment(members, agenda, chance, tally, history);
+            final ReplicatedDeployment replicated = new ReplicatedDeployment(members, agenda, chance, tally, history);
+            return settings.cluster().hasCheckIns()
+                    ? new MemberRollbackDeployment(replicated, sites, chance.of("sites"))
+                    : replicated;
         }
         if (settings.cluster().hasCheckIns()) {
-            final CheckInChecker checker = new CheckInChecker(agenda, tally, findings);
-            return new RollbackDeployment(
-                    new SiteContext(agenda, network, this::nodes, settings, checker, tally, history), own);
+            return new RollbackDeployment(sites, own);
         }
         final SimulatedGateway single = new SimulatedGateway(agenda, ofGateway, own, tally, history);
         return new SingleDeployment(single, agenda, chance, tally, history);
@@ -260,6 +265,7 @@ public final class Simulation {
             case CHANGE_TERM -> cluster.changeTerm();
             case LOSE_SUFFIX -> cluster.loseSuffix((int) amount);
             case AMNESIA -> cluster.forgetAll();
+            case REBUILD_SEQUENCER -> rebuildSequencer();
             case SAVE_SEQUENCER -> cluster.saveVolumes();
             case ROLL_BACK_SEQUENCER -> cluster.rollBack();
             case HAND_OVER -> handOver(client, resource);
@@ -280,6 +286,31 @@ public final class Simulation {
             case FOLLOW -> client.follow(resource);
             case READ_FROM -> client.readFromAnyOffset(resource);
             default -> gateway.inject(stimulus);
+        }
+    }
+
+    private void rebuildSequencer() {
+        if (gateway.maySequencerBeLost()) {
+            cluster.rebuildWithDelay(settings.ttlMs() + 1);
+            checkHolders(agenda.nowNs() + HOLDERS_CHECKED_NS);
+        }
+    }
+
+    /** The checkers of the history know only the leases of one sequencer at a time. */
+    private void checkHolders(final long untilNs) {
+        for (int i = 0; i < settings.resources(); i++) {
+            final String resource = settings.resource(i);
+            final List<String> holders = clients.stream()
+                    .filter(client -> client.isConfirmed(resource))
+                    .map(Actor::name)
+                    .toList();
+            findings.check(
+                    Property.EXCLUSION,
+                    holders.size() <= 1,
+                    () -> "two clients hold one lease after a rebuild: resource=" + resource + " clients=" + holders);
+        }
+        if (agenda.nowNs() < untilNs) {
+            agenda.after(BURST_INTERVAL_NS, () -> checkHolders(untilNs));
         }
     }
 

@@ -107,5 +107,44 @@ final class CheckInControls {
                             "TokenSequence.raiseAbove",
                             "{ $_ = request.isReport() ? null : $proceed($$); }")));
 
+    /** Found where members check in. The default build tries the first. */
+    static final List<Control> OF_MEMBERS = List.of(
+            Control.ofMemberRollbacks(
+                    "a member is accepted whatever stamp the registry has",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(RULES, "asRegistered", "Stamp.equals", "{ $_ = true; }")),
+            Control.ofMemberRollbacks(
+                    "a member that reseeds does not take over its stamp",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(RULES, "asRegistered", "CheckInState.intent", "{ $_ = null; }")),
+            Control.ofMemberRollbacks(
+                    "a replaced cluster's member claims the registered floor",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(RULES, "entryOf", "Server.storedFloor", "{ $_ = Long.MAX_VALUE; }")),
+            Control.ofMemberRollbacks(
+                    "a member's copy of a journal does not get its cluster's floor",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.body(RULES, "entryOf", "{ return $1.journal(); }")),
+            Control.ofMemberRollbacks(
+                    "a member takes its peers for copies of itself",
+                    "STATE",
+                    1,
+                    300,
+                    Patch.call(SESSION, "decide", "JournalEntry.isSameCluster", "{ $_ = false; }")),
+            Control.ofMemberRollbacks(
+                    "a rebuilt sequencer ignores its grant delay",
+                    "EXCLUSION",
+                    1,
+                    300,
+                    Patch.body("io.fencegate.core.lease.LeaseTable", "withholdUntil", "{ }")));
+
     private CheckInControls() {}
 }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param property that it must break
  * @param from seed to begin at: one whose world has what the fault needs is not far
  * @param bound on how many seeds in a row it may take
- * @param family of the seeds: empty, {@link Probe#REPLICATED} or {@link Probe#ROLLBACKS}
+ * @param family of the seeds: empty, {@link Probe#REPLICATED}, {@link Probe#ROLLBACKS}, or both
  * @param patches that plant it; more than one where a second rule behind the first would hide it
  */
 record Control(String name, String property, long from, int bound, String family, List<Patch> patches) {
@@ -26,6 +26,11 @@ record Control(String name, String property, long from, int bound, String family
     static Control ofRollbacks(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
         return new Control(name, property, from, bound, Probe.ROLLBACKS, List.of(patches));
+    }
+
+    static Control ofMemberRollbacks(
+            final String name, final String property, final long from, final int bound, final Patch... patches) {
+        return new Control(name, property, from, bound, Probe.REPLICATED + Probe.ROLLBACKS, List.of(patches));
     }
 
     /** Turns a question for the {@link Probe} into one about this fault's kind of gateway. */

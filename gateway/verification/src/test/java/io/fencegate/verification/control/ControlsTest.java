@@ -34,7 +34,8 @@ class ControlsTest {
                         ReplicationControls.ALL,
                         TestForm.sample(LogControls.ALL, 0, 3),
                         TestForm.sample(RegistryControls.ALL, 0, RegistryControls.ALL.size()),
-                        TestForm.sample(CheckInControls.ALL, 0, CheckInControls.ALL.size()))
+                        TestForm.sample(CheckInControls.ALL, 0, CheckInControls.ALL.size()),
+                        TestForm.sample(CheckInControls.OF_MEMBERS, 0, CheckInControls.OF_MEMBERS.size()))
                 .flatMap(List::stream);
     }
 
@@ -103,7 +104,8 @@ class ControlsTest {
                         ReplicationControls.ALL,
                         LogControls.ALL,
                         RegistryControls.ALL,
-                        CheckInControls.ALL)
+                        CheckInControls.ALL,
+                        CheckInControls.OF_MEMBERS)
                 .flatMap(List::stream);
     }
 

@@ -1,5 +1,6 @@
 package io.fencegate.verification.control;
 
+import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.plan.RollbackPlans;
@@ -59,8 +60,8 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
     }
 
     private static Plan planOf(final long seed, final String question) {
-        if (question.startsWith(ROLLBACKS)) {
-            return RollbackPlans.of(seed);
+        if (question.contains(ROLLBACKS)) {
+            return question.startsWith(REPLICATED) ? MemberRollbackPlans.of(seed) : RollbackPlans.of(seed);
         }
         return question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }

@@ -226,7 +226,7 @@ public final class CheckInChecker {
         return run.reported != null && run.reportedNs < call.sentNs() && fences.isIntactSince(run.reported);
     }
 
-    private void report(final String description) {
+    void report(final String description) {
         if (violation == null) {
             violation = description + " atMs=" + agenda.nowNs() / 1_000_000;
         }

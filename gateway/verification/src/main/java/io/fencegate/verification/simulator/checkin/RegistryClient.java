@@ -18,6 +18,8 @@ import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Chance;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToLongFunction;
 
 /** A site's client of the sequencer, which makes one call at a time. A kill ends the call without a result. One thread. */
 final class RegistryClient extends Actor {
@@ -42,6 +44,24 @@ final class RegistryClient extends Actor {
     /** Passes on the response, or null after a timeout or a refused command. */
     void checkIn(final CheckIn request, final Consumer<Standing> then) {
         call(LeaseCommand.checkIn(clientId, engine.requestIds().next(), request, CheckInMac.of(sealer, request)), then);
+    }
+
+    /** Has the sequencer issue a token above {@code below}, and passes it on with the response to the first look. */
+    void takeFloor(
+            final JournalEntry journal, final ToLongFunction<Standing> below, final ObjLongConsumer<Standing> then) {
+        checkIn(CheckIn.look(journal), standing -> {
+            if (standing == null) {
+                retry(() -> takeFloor(journal, below, then));
+                return;
+            }
+            checkIn(CheckIn.floor(journal, below.applyAsLong(standing)), issued -> {
+                if (issued == null) {
+                    retry(() -> takeFloor(journal, below, then));
+                } else {
+                    then.accept(standing, issued.token());
+                }
+            });
+        });
     }
 
     /** Continues whatever the result is. */

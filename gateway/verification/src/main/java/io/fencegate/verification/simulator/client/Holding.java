@@ -79,6 +79,10 @@ final class Holding implements LeaseMachine.Listener {
         return isLost;
     }
 
+    boolean isConfirmed() {
+        return lease.state() == LeaseMachine.State.KEEPING && lease.isConfirmed(client.realNs());
+    }
+
     void acquire(final long ttlMs, final long waitMs) {
         forgetGrant();
         op = calls.onAcquireCalled(resource, client.clientId());

@@ -200,6 +200,11 @@ public final class SimulatedClient extends Actor {
         return holding(resource).grant();
     }
 
+    /** Returns whether the library would tell its application now that it holds a resource's lease. */
+    public boolean isConfirmed(final String resource) {
+        return isUp() && holdings.containsKey(resource) && holding(resource).isConfirmed();
+    }
+
     private Holding holding(final String resource) {
         return holdings.computeIfAbsent(resource, name -> new Holding(name, this, engine, calls));
     }

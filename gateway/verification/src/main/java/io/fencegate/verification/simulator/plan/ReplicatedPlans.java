@@ -84,7 +84,7 @@ public final class ReplicatedPlans {
         stimuli.add(new Stimulus(atNs + 5 * SECOND_NS, StimulusKind.BURST, 0, 0, 2));
     }
 
-    private static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
+    static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
         final long amount = switch (kind) {
             case BURST -> chance.between(1, 4);
             case ISOLATE_LEADER, MUTE_LEADER, MUTE_SUCCESSOR, SPLIT_MEMBERS, FILL_DISK ->

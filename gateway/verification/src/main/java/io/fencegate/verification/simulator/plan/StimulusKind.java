@@ -113,7 +113,7 @@ public enum StimulusKind {
     /** The members, which have started with a journal that is not numbered, all report that they know offsets. */
     UPGRADE_MEMBERS(false, 0),
 
-    // Only RollbackPlans draws the following kinds.
+    // Only RollbackPlans and MemberRollbackPlans draw the following kinds.
 
     /** A client acquires a resource, which the others release. */
     HAND_OVER(false, 0),
@@ -125,13 +125,15 @@ public enum StimulusKind {
     SAVE_SEQUENCER(false, 0),
     /** The sequencer's volumes are put back to their last snapshot. */
     ROLL_BACK_SEQUENCER(false, 0),
-    /** The gateway's directory is put back to one of its snapshots. */
+    /** The sequencer loses everything, and starts with a grant delay above the TTL. */
+    REBUILD_SEQUENCER(false, 0),
+    /** The directory of the gateway, or those of most members, are put back to snapshots. */
     ROLL_BACK(false, 0),
     /** A gateway starts on the other host, on a copy of the directory or of a snapshot. */
     COPY_DIRECTORY(false, 0),
-    /** A gateway starts on the other host, on whatever directory it has. */
+    /** A gateway starts on the other host, on whatever directory it has. Members start on a replaced cluster's. */
     RESURRECT(false, 0),
-    /** A backup, or an empty journal, is restored on either host. */
+    /** A backup, or an empty journal, is restored on either host. A member's journal starts a new cluster. */
     RESTORE(false, 0),
     /** A gateway is restarted with {@code --floor 0}. */
     DECLARE_INTACT(false, 0);

@@ -26,6 +26,7 @@ final class AcknowledgedRecords {
     private final History history;
     private final FaultTally tally;
     private long position = SimulatedJournal.START.position();
+    private long fenceHighest;
 
     AcknowledgedRecords(final Agenda agenda, final History history, final FaultTally tally) {
         this.agenda = agenda;
@@ -41,7 +42,17 @@ final class AcknowledgedRecords {
         }
     }
 
+    /** A new cluster acknowledges its first journal again, which may differ from what its predecessor acknowledged. */
+    void startOver() {
+        position = SimulatedJournal.START.position();
+    }
+
+    long fenceHighest() {
+        return fenceHighest;
+    }
+
     void onOpened(final String resource, final Answer answer) {
+        fenceHighest = Math.max(fenceHighest, answer.token());
         history.add(Event.at(agenda.nowNs(), ACTOR, EventKind.OPEN_ANSWERED)
                 .resource(resource)
                 .clientId(answer.clientId())

@@ -55,9 +55,9 @@ final class MemberDisk implements ReplicaJournal {
         progress = updated;
     }
 
-    void putBack(final VolumeSnapshot snapshot) {
+    void attach(final VolumeSnapshot snapshot, final boolean isOutdated) {
         snapshot.copyTo(this);
-        isPutBack = true;
+        isPutBack = isOutdated;
     }
 
     /** Whether the log is a snapshot's. Only the simulator knows that. */

@@ -28,6 +28,7 @@ public final class MemberLinks {
     private long successorDelayNs;
     private long successorMutedNs;
     private boolean isHealed;
+    private int clusterId;
 
     MemberLinks(
             final Agenda agenda,
@@ -73,6 +74,11 @@ public final class MemberLinks {
         return isHealed;
     }
 
+    /** A new cluster ignores the messages of its predecessor. */
+    void startOver() {
+        clusterId++;
+    }
+
     void onElected(final int member) {
         final long durationNs = successorMutedNs;
         successorMutedNs = 0;
@@ -90,8 +96,9 @@ public final class MemberLinks {
     }
 
     void send(final int from, final int to, final MemberMessage message) {
+        final int ofCluster = clusterId;
         agenda.after(network.delayNs(members.get(from), members.get(to)), () -> {
-            if (isOpen(from, to)) {
+            if (isOpen(from, to) && ofCluster == clusterId) {
                 members.get(to).deliver(message);
             }
         });

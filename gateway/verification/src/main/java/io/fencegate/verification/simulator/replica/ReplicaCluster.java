@@ -102,6 +102,22 @@ public final class ReplicaCluster {
         return intact >= context.settings().majority();
     }
 
+    /** Gives all members an empty log, and a copy of one's journal. They must be down. */
+    public void startOver(final SimulatedMember source) {
+        final SimulatedJournal journal = source.disk().journal();
+        for (final SimulatedMember member : members) {
+            member.disk().log(new RaftLog());
+            member.disk().journal(journal.copy());
+        }
+        links().startOver();
+        context.acknowledged().startOver();
+    }
+
+    /** {@return the highest token whose open a leader has acknowledged, or 0} */
+    public long fenceAcknowledged() {
+        return context.acknowledged().fenceHighest();
+    }
+
     /** Copies a member's disk. */
     public VolumeSnapshot snapshotVolume(final SimulatedMember member) {
         members.forEach(each -> each.progress().awaitMajorityAtStart());

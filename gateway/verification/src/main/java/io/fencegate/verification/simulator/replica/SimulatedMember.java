@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
@@ -32,8 +33,22 @@ public final class SimulatedMember extends Actor {
     private final FrontEnd frontEnd;
     private SimulatedConsensus consensus;
     private MemberService service;
+    private boolean isLaunched;
     private long openAtNs;
     private long syncAtNs;
+    private Supervisor supervisor = () -> true;
+
+    /** What runs beside a member that checks in. */
+    public interface Supervisor {
+        /** Returns whether the process may start. If not, the supervisor starts it again when it may. */
+        boolean mayStart();
+
+        /** The member has a log and a journal, and votes from now on. */
+        default void onOpened() {}
+
+        /** The process has ended. */
+        default void onKilled() {}
+    }
 
     SimulatedMember(final MemberContext context, final int id, final List<SimulatedMember> members) {
         super("member" + id, context.agenda());
@@ -48,6 +63,44 @@ public final class SimulatedMember extends Actor {
     /** {@return the member ID} */
     public int id() {
         return id;
+    }
+
+    /** Sets the supervisor, before the first start. */
+    public void supervise(final Supervisor other) {
+        supervisor = other;
+    }
+
+    /** {@return the position of its journal's last record, or 0 without a journal} */
+    public long position() {
+        return disk.journal() == null ? 0 : disk.journal().position();
+    }
+
+    /** {@return its journal's highest fence, or 0} */
+    public long fenceHighest() {
+        final long[] highest = {0};
+        if (disk.journal() != null) {
+            readJournal(record -> {
+                if (record.kind() == RecordView.Kind.FENCE_RAISED) {
+                    highest[0] = Math.max(highest[0], record.token());
+                }
+            });
+        }
+        return highest[0];
+    }
+
+    /** {@return whether its log is outdated, which only the simulator knows} */
+    public boolean isPutBack() {
+        return disk.isPutBack();
+    }
+
+    /** {@return whether it has found out that its log is outdated} */
+    public boolean isMarked() {
+        return disk.isMarked();
+    }
+
+    /** Makes the member reseed before it votes. */
+    public void markRolledBack() {
+        disk.markRolledBack();
     }
 
     /** {@return the latest requests, which an eavesdropper may have seen} */
@@ -97,9 +150,9 @@ public final class SimulatedMember extends Actor {
         disk.journal(null);
     }
 
-    /** Puts the log and the journal back to a snapshot. The process must be down. */
-    public void putBack(final VolumeSnapshot snapshot) {
-        disk.putBack(snapshot);
+    /** Replaces the log and the journal by a snapshot's. The process must be down. */
+    public void attach(final VolumeSnapshot snapshot, final boolean isOutdated) {
+        disk.attach(snapshot, isOutdated);
     }
 
     /** Makes the disk low on space. @param fullAfterNs when it is full @param durationNs when space is freed */
@@ -141,8 +194,7 @@ public final class SimulatedMember extends Actor {
     public String toString() {
         final RaftLog log = disk.log();
         final String raft = log == null ? "none" : log.start() + ".." + log.end() + " term=" + log.term();
-        final long position = disk.journal() == null ? 0 : disk.journal().position();
-        return name() + " open=" + isOpen() + " leader=" + isLeader() + " journal=" + position + " log=" + raft;
+        return name() + " open=" + isOpen() + " leader=" + isLeader() + " journal=" + position() + " log=" + raft;
     }
 
     MemberDisk disk() {
@@ -197,6 +249,11 @@ public final class SimulatedMember extends Actor {
     @Override
     protected void onStart() {
         frontEnd.start(clockNs());
+        isLaunched = supervisor.mayStart();
+        if (!isLaunched) {
+            kill();
+            return;
+        }
         progress.onStart();
         openAtNs = nowNs() + context.chance().between(0, context.gateway().recoveryNs() / 4);
     }
@@ -204,6 +261,9 @@ public final class SimulatedMember extends Actor {
     @Override
     protected void onKilled() {
         frontEnd.onKilled();
+        if (isLaunched) {
+            supervisor.onKilled();
+        }
         disk.forgetRejections();
         dropTornBatch();
         if (isOpen()) {
@@ -249,6 +309,7 @@ public final class SimulatedMember extends Actor {
             consensus = new SimulatedConsensus(context, id, disk.log(), clockNs());
             service = new MemberService(context, id, disk, consensus, frontEnd);
             service.open();
+            supervisor.onOpened();
         }
     }
 

@@ -35,9 +35,7 @@ public final class BreachReport {
     }
 
     private static String optionOf(final WorldSettings settings) {
-        if (settings.cluster().hasCheckIns()) {
-            return "--rollbacks ";
-        }
-        return settings.replicas().isReplicated() ? "--replicated " : "";
+        return (settings.replicas().isReplicated() ? "--replicated " : "")
+                + (settings.cluster().hasCheckIns() ? "--rollbacks " : "");
     }
 }

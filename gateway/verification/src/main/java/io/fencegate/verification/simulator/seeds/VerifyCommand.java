@@ -6,6 +6,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.plan.RollbackPlans;
@@ -63,7 +64,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Option(
             names = "--rollbacks",
-            description = "Simulate a single gateway that checks in, and roll back, copy and restore its directory.")
+            description = "Simulate a gateway that checks in, and roll back, copy and restore its directories.")
     private boolean hasRollbacks;
 
     @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
@@ -95,9 +96,6 @@ public final class VerifyCommand implements Callable<Integer> {
                     "invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
                             + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
-        if (isReplicated && hasRollbacks) {
-            throw new CommandException(ExitCode.USAGE, "--rollbacks cannot be combined with --replicated");
-        }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(this::plan, from, seeds);
         run.start(threads);
@@ -113,13 +111,13 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private Plan plan(final long seed) {
         if (hasRollbacks) {
-            return RollbackPlans.of(seed);
+            return isReplicated ? MemberRollbackPlans.of(seed) : RollbackPlans.of(seed);
         }
         return isReplicated ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }
 
     private Set<FaultKind> faultKinds() {
-        return hasRollbacks ? FaultKind.ofRollbacks() : FaultKind.of(isReplicated);
+        return hasRollbacks ? FaultKind.ofRollbacks(isReplicated) : FaultKind.of(isReplicated);
     }
 
     private String rate(final SeedTally tally, final long beginNs) {

@@ -41,6 +41,7 @@ public final class SimulatedCluster {
     private final List<LogEntry> underWay = new ArrayList<>();
     private final Map<Route, Map<Integer, Stream>> streams = new HashMap<>();
     private List<LogEntry> savedLog = List.of();
+    private long grantDelayMs;
     private long sessions;
     private long term = NOBODY;
     private long life = 1;
@@ -339,6 +340,17 @@ public final class SimulatedCluster {
     public void forgetAll() {
         tally.count(FaultKind.AMNESIA);
         restartWith(List.of());
+    }
+
+    /** Starts all nodes without a log, and with {@code sequencer.grant.delay}. */
+    public void rebuildWithDelay(final long delayMs) {
+        tally.count(FaultKind.GRANTS_DELAYED);
+        grantDelayMs = delayMs;
+        forgetAll();
+    }
+
+    long grantDelayMs() {
+        return grantDelayMs;
     }
 
     /** Takes a snapshot of every node's volume. */

@@ -83,6 +83,7 @@ final class SimulatedNode extends Actor {
         // all.
         final boolean proposes = index > 0 || settings.hasCheckIns();
         counters.onFeatureLevelOfAll(proposes ? FeatureLevel.SUPPORTED : FeatureLevel.INITIAL);
+        counters.onGrantDelayWanted(cluster.grantDelayMs());
         service = new SequencerService(
                 new BootstrapConfig(settings.nodes(), settings.tickMs(), settings.limits()),
                 settings.keys(),

@@ -178,7 +178,13 @@ public enum FaultKind {
     /** An operator runs {@code init --replace}, as a refusal says. */
     ADVICE_FOLLOWED("init --replace after a refusal"),
     /** A gateway lacks an acknowledged fence, in one of the cases that no check-in can detect. */
-    FENCE_LOSS_UNDETECTABLE("undetectable loss of a fence");
+    FENCE_LOSS_UNDETECTABLE("undetectable loss of a fence"),
+    /** The directories of most members are put back to snapshots. */
+    MAJORITY_ROLLED_BACK("majority rolled back"),
+    /** One member's journal starts a new cluster. */
+    CLUSTER_REPLACED("cluster replaced"),
+    /** The sequencer is rebuilt with a grant delay. */
+    GRANTS_DELAYED("rebuild with a grant delay");
 
     private final String text;
 
@@ -200,12 +206,18 @@ public enum FaultKind {
         kinds.remove(LIMIT_SET);
         kinds.remove(FALSE_PROOF);
         kinds.removeAll(EnumSet.range(JOURNAL_REFUSED, JOURNAL_REPEATED));
-        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, FENCE_LOSS_UNDETECTABLE));
+        kinds.removeAll(EnumSet.range(SEQUENCER_ROLLED_BACK, GRANTS_DELAYED));
         return kinds;
     }
 
     /** Returns a new set of the kinds that matter in a run whose gateway checks in. */
-    public static Set<FaultKind> ofRollbacks() {
+    public static Set<FaultKind> ofRollbacks(final boolean isReplicated) {
+        if (isReplicated) {
+            final Set<FaultKind> kinds = EnumSet.range(MAJORITY_ROLLED_BACK, GRANTS_DELAYED);
+            kinds.addAll(EnumSet.of(MEMBER_ROLLED_BACK, MEMBER_WIPED, DIRECTORY_RESURRECTED, GATEWAY_POWER_LOST));
+            kinds.addAll(EnumSet.of(REFUSED_ROLLED_BACK, REFUSED_TAKEN, ADVICE_FOLLOWED, LOG_COPIED));
+            return kinds;
+        }
         final Set<FaultKind> kinds = EnumSet.range(SEQUENCER_ROLLED_BACK, FENCE_LOSS_UNDETECTABLE);
         kinds.addAll(
                 EnumSet.of(GATEWAY_KILLED, GATEWAY_POWER_LOST, CEILING_APPLIED, DIRECTORY_LOST, DIRECTORY_RESTORED));

@@ -1,0 +1,76 @@
+package io.fencegate.verification.simulator.plan;
+
+import static io.fencegate.verification.simulator.plan.ReplicatedPlans.draw;
+
+import io.fencegate.verification.simulator.replica.ReplicaSettings;
+import io.fencegate.verification.simulator.world.Chance;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Draws the plans of members that check in. One of them or a majority is rolled back, or their cluster is replaced, and the
+ * sequencer is rebuilt with a grant delay. No clock jumps and no lease is revoked or shared, so a lease has one holder.
+ *
+ * <p>Pure functions; any thread.
+ */
+public final class MemberRollbackPlans {
+    private static final long SECOND_NS = 1_000_000_000L;
+    private static final long END_NS = 24 * SECOND_NS;
+    private static final int FAULT_PERCENT = 30;
+
+    private static final List<StimulusKind> FAULTS = List.of(
+            StimulusKind.KILL_GATEWAY,
+            StimulusKind.KILL_GATEWAY_MIDWAY,
+            StimulusKind.POWER_LOSS,
+            StimulusKind.KILL_MEMBERS,
+            StimulusKind.LOSE_DIRECTORY,
+            StimulusKind.SNAPSHOT_MEMBERS,
+            StimulusKind.CUT,
+            StimulusKind.LIMP,
+            StimulusKind.KILL_NODE,
+            StimulusKind.SNAPSHOT);
+
+    private static final List<StimulusKind> ROLLBACKS =
+            List.of(StimulusKind.ROLL_BACK_MEMBER, StimulusKind.ROLL_BACK, StimulusKind.RESTORE);
+
+    private MemberRollbackPlans() {}
+
+    /** Returns the plan of a seed. */
+    public static Plan of(final long seed) {
+        final Chance chance = new Chance(seed).of("member rollback plan");
+        final WorldSettings settings =
+                WorldSettings.draw(chance).with(ReplicaSettings.draw(chance)).withCheckIns(chance.once(20) ? 3 : 1);
+        final List<Stimulus> stimuli = new ArrayList<>();
+        for (long atNs = 0; atNs <= END_NS; atNs += SECOND_NS) {
+            stimuli.add(draw(StimulusKind.HAND_OVER, atNs, chance));
+            stimuli.add(draw(StimulusKind.BURST, atNs + SECOND_NS / 2, chance));
+        }
+        for (final StimulusKind kind : FAULTS) {
+            if (chance.once(FAULT_PERCENT)) {
+                stimuli.add(draw(kind, chance.between(0, END_NS), chance));
+            }
+        }
+        final StimulusKind rollback = chance.pick(ROLLBACKS);
+        stimuli.add(draw(rollback, chance.between(4 * SECOND_NS, 10 * SECOND_NS), chance));
+        if (rollback != StimulusKind.ROLL_BACK_MEMBER) {
+            stimuli.add(draw(StimulusKind.RESURRECT, chance.between(16 * SECOND_NS, END_NS), chance));
+        }
+        if (chance.once(60)) {
+            addRebuild(chance.between(2 * SECOND_NS, END_NS - 4 * SECOND_NS), chance, stimuli);
+        }
+        stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
+        return new Plan(seed, settings, List.copyOf(stimuli));
+    }
+
+    /** A paused holder does not learn that the new sequencer lacks its lease, which the others ask for. */
+    private static void addRebuild(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
+        stimuli.add(draw(StimulusKind.REBUILD_SEQUENCER, atNs, chance));
+        stimuli.add(draw(StimulusKind.PAUSE_CLIENT, atNs, chance));
+        for (int i = 0; i < 6; i++) {
+            stimuli.add(draw(StimulusKind.ACQUIRE, atNs + chance.between(0, SECOND_NS), chance));
+        }
+        stimuli.add(draw(StimulusKind.SNAPSHOT, atNs + chance.between(SECOND_NS, 2 * SECOND_NS), chance));
+        stimuli.add(draw(StimulusKind.KILL_NODE, atNs + chance.between(2 * SECOND_NS, 4 * SECOND_NS), chance));
+    }
+}
