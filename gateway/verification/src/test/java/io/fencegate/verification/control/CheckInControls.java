@@ -138,7 +138,7 @@ final class CheckInControls {
                     "STATE",
                     1,
                     300,
-                    Patch.call(SESSION, "decide", "JournalEntry.isSameCluster", "{ $_ = false; }")),
+                    Patch.body(SESSION, "isOfRegisteredCluster", "{ return false; }")),
             Control.ofMemberRollbacks(
                     "a rebuilt sequencer ignores its grant delay",
                     "EXCLUSION",
