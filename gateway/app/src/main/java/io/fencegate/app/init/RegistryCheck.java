@@ -1,8 +1,10 @@
 package io.fencegate.app.init;
 
+import io.fencegate.core.checkin.CheckInRules;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Decision;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Refusal;
@@ -97,7 +99,12 @@ final class RegistryCheck {
         if (standing.isPresent() && isLeftOut(server.journal(), standing.get().known(), intent)) {
             return new Finding(server, null, null);
         }
-        final CheckInSession session = open(server, intent, false);
+        final boolean isDisproved =
+                intent == Intent.INTACT && standing.isPresent() && lacksRecords(server, standing.get());
+        if (isDisproved) {
+            remember(Intent.NONE);
+        }
+        final CheckInSession session = open(server, isDisproved ? Intent.NONE : intent, false);
         while (standing.isPresent()) {
             session.request(0, false);
             session.onResponse(standing.get(), nowMs());
@@ -109,6 +116,21 @@ final class RegistryCheck {
             standing = send(CheckIn.look(server.journal()));
         }
         return new Finding(server, session.refusal(), null);
+    }
+
+    /** The rules let the operator declare an earlier state intact if it has every fence, but it may still lack writes. */
+    private boolean lacksRecords(final Server server, final Standing standing) {
+        final StoredJournal journal = site.stored();
+        final Decision undeclared = CheckInRules.decide(
+                server,
+                site.checkIns().read().with(Intent.NONE),
+                standing,
+                () -> journal.extent().fenceHighest());
+        return undeclared instanceof Decision.Refused refused
+                && refused.refusal().objection() == Objection.ROLLED_BACK
+                && standing.known() != null
+                && standing.known().partition().equals(site.partition())
+                && journal.extent().position() < standing.progress().positionHighest();
     }
 
     /**

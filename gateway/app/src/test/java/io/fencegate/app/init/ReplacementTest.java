@@ -225,6 +225,29 @@ class ReplacementTest {
         assertEquals(Intent.INDEPENDENT, site.checkIns().read().intent());
     }
 
+    @Test
+    void floorZeroDoesNotAdmitAnEarlierStateThatLacksReportedRecords() {
+        final Site site = single("old", Starter.GATEWAY);
+        init(site).run(Floor.UNTOLD, WAIT);
+        final long position = site.stored().extent().position();
+        final Stamp later = new Stamp(2, 2);
+        report(site, Stamp.NONE, STAMP, position);
+        assertEquals(Floor.NONE, start(Floor.NONE, false, site));
+
+        report(site, STAMP, later, position + 1);
+
+        final CommandException refused = assertThrows(CommandException.class, () -> start(Floor.NONE, false, site));
+        assertTrue(refused.getMessage().startsWith("ROLLED_BACK"), refused.getMessage());
+    }
+
+    /** Reports progress without a fence, as a server whose stamp the directory lacks. */
+    private void report(final Site site, final Stamp from, final Stamp to, final long position) {
+        sequencer.checkIn(
+                new CheckIn(
+                        CheckIn.Kind.REPORT, sequencer.registered(), 0, from, to, site.place(), position, 0, 0, true),
+                WAIT);
+    }
+
     private void assertServesAboveLateFence(final Site site) {
         assertTrue(
                 site.stored().storedFloor() > LATE_FENCE,

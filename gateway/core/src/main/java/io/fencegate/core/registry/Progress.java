@@ -30,6 +30,11 @@ public record Progress(List<Report> reports, long tokenHighest) {
         return !reports.equals(NONE.reports);
     }
 
+    /** Returns the highest position that any server has reported, or 0. */
+    public long positionHighest() {
+        return reports.stream().mapToLong(Report::position).max().orElse(0);
+    }
+
     Progress with(final int member, final Report report, final long token) {
         final List<Report> changed = new ArrayList<>(reports);
         changed.set(member, report);
