@@ -50,8 +50,9 @@ final class MemberFiles {
     void markRolledBack() {
         GatewayMember.markRolledBack(
                 home,
-                "If a majority was rolled back or lost, stop all members and run this for the one with the longest"
-                        + " journal: " + RefusalText.replaceCommand(site));
+                "If a majority was rolled back or lost, stop all members, and find the highest positionLast with"
+                        + " fencegate journal digest. Only on the member that has it, run its own command: "
+                        + RefusalText.replaceCommand(site));
         site.checkIns().update(state -> state.refused(null).with(Intent.RESEED));
     }
 
