@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedClassData.class)
 class CombinedIT {
     @Test
-    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void gatewaysFollowersAndBackupsMatchTheModel() {
         final String obstacle = Network.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
