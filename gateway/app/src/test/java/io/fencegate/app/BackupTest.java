@@ -97,6 +97,12 @@ class BackupTest {
         assertEquals(2, refused.exitCode(), refused.err());
         assertTrue(refused.err().contains("partition=1/2 gateway.partition=0/2"), refused.err());
         assertFalse(Files.exists(target.resolve("journal")));
+        final Path ofUp = target.resolve("partition0");
+        assertEquals(
+                2,
+                InProcess.run("restore", backups.toString(), "--floor=9", "--dir=" + ofUp)
+                        .exitCode());
+        assertFalse(Files.exists(ofUp.resolve("journal")));
         final InProcess restored = InProcess.run(
                 "restore", backups.toString(), "--floor=9", "--dir=" + target, "--set=gateway.partition=1/2");
         assertEquals(0, restored.exitCode(), restored.err());

@@ -12,6 +12,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.app.init.NewFloor;
 import io.fencegate.app.init.StoredJournal;
 import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.PartitionDirectories;
@@ -35,6 +36,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -136,9 +138,12 @@ public final class RestoreCommand extends ClientCommand {
         try {
             final JournalRestore restore = JournalRestore.prepare(backup, journal);
             requireSamePartition(restore.backup(), settings.get(Settings.GATEWAY_PARTITION));
+            if (settings.get(Settings.GATEWAY_PARTITION).equals(Partition.WHOLE)) {
+                requireSameIndex(restore.backup(), directory);
+            }
             if (floorText == null && !isDrill) {
                 journalOfBackup = Backups.journalOf(restore.backup());
-                acquireFloor(settings, PartitionDirectories.outerOf(directory));
+                acquireFloor(settings, directory);
             }
             try (Progress progress = Progress.start(terminal(), "copying the backup")) {
                 restore.run(new Floor(floor), progress::update);
@@ -172,7 +177,8 @@ public final class RestoreCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        floor = NewFloor.ofBackup(client, keyFile(), lease, journalOfBackup).token();
+        floor = NewFloor.ofBackup(client, keyFile(), lease, journalOfBackup, terminal())
+                .token();
         return ExitCode.DONE.code();
     }
 
@@ -192,16 +198,45 @@ public final class RestoreCommand extends ClientCommand {
         }
     }
 
-    private void acquireFloor(final Configuration settings, final Path directory) {
+    /** The directories of {@code up} have their partition in their name, and not in the settings. */
+    private static void requireSameIndex(final Path chosen, final Path directory) {
+        final Partition stored = StoredJournal.in(Backups.journalOf(chosen)).partition();
+        final OptionalInt index = PartitionDirectories.indexOf(directory);
+        if (index.isPresent() && index.getAsInt() % stored.count() != stored.index()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the backup belongs to another partition, so nothing was restored: backup=" + chosen + " partition="
+                            + stored + " dir=" + directory
+                            + "; name this partition's backup, or set gateway.partition");
+        }
+    }
+
+    private void acquireFloor(final Configuration settings, final Path own) {
+        final Path directory = PartitionDirectories.outerOf(own);
         if (hasSequencer() && !StoppedSequencer.isIn(settings, directory)) {
             super.run(settings, directory);
             return;
         }
-        if (settings.get(Settings.TOKENS_ISSUER).isExternal() || !StoppedSequencer.isIn(settings, directory)) {
+        final boolean isExternal = settings.get(Settings.TOKENS_ISSUER).isExternal();
+        // A directory that was lost has no record of its partitions.
+        final Path lost = PartitionDirectories.indexOf(own).isPresent() ? own.getParent() : own;
+        if (!isExternal && StoppedSequencer.isLost(settings, lost)) {
+            floor = NewFloor.withoutSequencer(journalOfBackup, terminal()).token();
+            terminal()
+                    .printNotice(
+                            "a new sequencer does not know the old leases. If holders may still run, add"
+                                    + " --set sequencer.grant.delay=DURATION to the next fencegate up, above the longest TTL in use");
+            return;
+        }
+        if (isExternal || !StoppedSequencer.isIn(settings, directory)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "there is no sequencer to get a token floor from; name one with --sequencer"
-                            + FLOOR_ADVICE.replace(";", ", or"));
+                            + FLOOR_ADVICE.replace(";", ", or")
+                            + (isExternal
+                                    ? ""
+                                    : ". If the whole directory of fencegate up was lost, put its key back as "
+                                            + DataDirectory.sealKey(lost) + ", and run this again"));
         }
         try (Components components = new Components(() -> false)) {
             super.run(StoppedSequencer.launch(settings, directory, terminal(), components), directory);

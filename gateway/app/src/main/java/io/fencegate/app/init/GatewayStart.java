@@ -291,7 +291,8 @@ final class GatewayStart {
                 sites.stream()
                         .filter(site -> site.isReadable() || !site.stored().exists())
                         .map(Site::stored)
-                        .toList());
+                        .toList(),
+                notices);
         notices.accept("took a new token floor from the sequencer: partition=" + first.partition() + " floor="
                 + Formats.token(floor.token()));
         return floor;

@@ -24,10 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Gets a token floor for a journal that may lack fences: a token above all that were issued. If the sequencer has lost
- * its state too, the floor is a term step above the highest token that survives.
+ * its state too, the floor is several term steps above the highest token that survives.
  *
  * <p>Runs on the main thread.
  */
@@ -36,6 +37,10 @@ public final class NewFloor {
     public static final String NO_SEQUENCER =
             "; set client.sequencer.endpoints to get a token floor from the sequencer,"
                     + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
+
+    private static final String ESTIMATE = "warning: no sequencer has a record of this journal's newest tokens, so its"
+            + " floor is an estimate. If the sequencer was rebuilt or rolled back more than three times since the"
+            + " journal's last token, use a new seal key, so that no earlier ticket is accepted";
 
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final int LEVEL_TRIES_MAX = 8;
@@ -52,10 +57,21 @@ public final class NewFloor {
      * @param lease the name to acquire if the sequencer has no check-ins
      */
     public static Floor ofBackup(
-            final FencegateClient client, final SealKeyFile keys, final String lease, final Path journal) {
+            final FencegateClient client,
+            final SealKeyFile keys,
+            final String lease,
+            final Path journal,
+            final Terminal terminal) {
         final Registry registry = new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
         final StoredJournal stored = StoredJournal.in(journal);
-        return fetch(registry, WAIT, stored.partition(), List.of(stored));
+        return fetch(registry, WAIT, stored.partition(), List.of(stored), terminal::printNotice);
+    }
+
+    /** Returns a floor for a backup's journal whose sequencer was lost with it. */
+    public static Floor withoutSequencer(final Path journal, final Terminal terminal) {
+        final StoredJournal stored = StoredJournal.in(journal);
+        terminal.printNotice(ESTIMATE);
+        return above(0, TokenFloors.estimateAbove(Math.max(stored.tokenIssued(), stored.storedFloor())));
     }
 
     /**
@@ -85,7 +101,7 @@ public final class NewFloor {
                         isLocal ? StoppedSequencer.launch(configuration, outer, terminal, components) : configuration,
                         keys,
                         terminal)) {
-            final Floor floor = fetch(registry, WAIT, stored.get(0).partition(), stored);
+            final Floor floor = fetch(registry, WAIT, stored.get(0).partition(), stored, terminal::printNotice);
             terminal.printNotice("took a new token floor from the sequencer: floor=" + Formats.token(floor.token()));
             return Optional.of(floor);
         }
@@ -96,7 +112,8 @@ public final class NewFloor {
             final Registry registry,
             final Duration wait,
             final Partition partition,
-            final List<StoredJournal> survivors) {
+            final List<StoredJournal> survivors,
+            final Consumer<String> notices) {
         final long surviving =
                 survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0);
         final long stored =
@@ -106,13 +123,16 @@ public final class NewFloor {
         if (standing.isEmpty()) {
             final long token = registry.acquireToken(wait);
             final long highest = Math.max(surviving, stored);
-            return above(token, token > surviving ? highest : TokenFloors.stepAbove(highest));
+            return above(token, token > surviving ? highest : TokenFloors.estimateAbove(highest));
         }
         if (standing.get().known() != null
                 && !standing.get().progress().hasReports()
                 && survivors.stream().anyMatch(StoredJournal::needsHigherFloor)) {
             // A replacement is unfinished, and the gateway that it has replaced may still be raising fences.
             pause(NOTICE_MS);
+        }
+        if (TokenFloors.mayHaveLostTokens(standing.get(), surviving)) {
+            notices.accept(ESTIMATE);
         }
         final long below = TokenFloors.below(standing.get(), surviving, stored);
         return above(issue(registry, entry, below < standing.get().token() ? 0 : below, wait), below);

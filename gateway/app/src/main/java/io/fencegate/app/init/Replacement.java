@@ -8,7 +8,6 @@ import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.SilenceWatch;
-import io.fencegate.core.registry.Report;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
@@ -49,7 +48,7 @@ final class Replacement {
             return given;
         }
         site.requireSequencer();
-        final Floor floor = NewFloor.fetch(registry, wait, site.partition(), List.of(site.stored()));
+        final Floor floor = NewFloor.fetch(registry, wait, site.partition(), List.of(site.stored()), notices);
         notices.accept("took a new token floor from the sequencer: floor=" + Formats.token(floor.token()));
         return floor;
     }
@@ -81,11 +80,8 @@ final class Replacement {
                             + " majority of them is intact, this member copies their data when it starts. Otherwise"
                             + " stop all members, and run this command again");
         }
-        final long reported = standing.stream()
-                .flatMap(known -> known.progress().reports().stream())
-                .mapToLong(Report::position)
-                .max()
-                .orElse(0);
+        final long reported =
+                standing.map(known -> known.progress().positionHighest()).orElse(0L);
         final long position = site.stored().extent().position();
         if (isOwnCluster && reported > position) {
             notices.accept("this member's journal lacks records that the gateway has had: positionLast=" + position

@@ -140,7 +140,8 @@ public final class StoredJournal {
         return Math.max(extent().fenceHighest(), checkIns().read().tokenKnown() - 1);
     }
 
-    Partition partition() {
+    /** Returns the partition that the journal belongs to. */
+    public Partition partition() {
         final Path file = home.resolve(PartitionFile.NAME);
         try {
             return Files.exists(file)

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -33,6 +34,14 @@ public final class PartitionDirectories {
         final Path outer = directory.getParent();
         final int count = outer == null ? 0 : countOf(outer);
         return IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory)) ? outer : directory;
+    }
+
+    /** Returns the index of the partition that a directory is named for, whether or not it exists. */
+    public static OptionalInt indexOf(final Path directory) {
+        final Path outer = directory.getParent();
+        return IntStream.range(0, outer == null ? 0 : Partition.COUNT_MAX)
+                .filter(index -> of(outer, index).equals(directory))
+                .findFirst();
     }
 
     /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */

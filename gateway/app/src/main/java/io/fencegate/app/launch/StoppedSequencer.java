@@ -27,6 +27,14 @@ public final class StoppedSequencer {
         return !isNamed && DataDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
     }
 
+    /** Returns whether a data directory has the seal key of an {@code up} but no sequencer, and the settings name none. */
+    public static boolean isLost(final Configuration configuration, final Path directory) {
+        return configuration.get(Settings.SEQUENCER_MEMBERS).isEmpty()
+                && configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                && Files.exists(DataDirectory.sealKey(directory))
+                && nodes(directory) == 0;
+    }
+
     /** Returns whether {@code sequencer.members} lists the nodes of the {@code up} that a directory belongs to. */
     public static boolean hasAllMembers(final Configuration configuration, final Path directory) {
         final int members = configuration.get(Settings.SEQUENCER_MEMBERS).size();

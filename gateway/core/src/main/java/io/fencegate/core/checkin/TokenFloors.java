@@ -19,6 +19,9 @@ public final class TokenFloors {
     /** Above this term, steps are left for raises that are known to be needed. */
     private static final long TERM_OF_PRECAUTIONS_MAX = Token.TERM_MAX / 2;
 
+    /** Each rebuild of the sequencer takes a step, and a backup may be older than several. */
+    private static final int STEPS_OF_ESTIMATE = 4;
+
     private TokenFloors() {}
 
     /**
@@ -32,15 +35,29 @@ public final class TokenFloors {
         final Progress progress = standing.progress();
         final long registered = standing.known() == null ? 0 : standing.known().floor();
         final long highest = Math.max(Math.max(surviving, floorStored), Math.max(registered, progress.tokenHighest()));
+        // Nothing says how many tokens were lost.
+        return mayHaveLostTokens(standing, surviving) ? estimateAbove(highest) : highest;
+    }
+
+    /** Returns whether the sequencer may lack the newest tokens too, so that {@link #below} is an estimate. */
+    public static boolean mayHaveLostTokens(final Standing standing, final long surviving) {
         // A rebuilt sequencer knows no journal, and may have caught up with the survivor. One that was raised is past
         // that, so the trial restores of a gateway that never registers do not use up the steps.
         final boolean mayBeRebuilt = standing.known() == null && Token.term(standing.token()) < STEP;
-        // Both have then lost their newest tokens, and nothing says how many.
-        return mayBeRebuilt || standing.token() <= surviving ? stepAbove(highest) : highest;
+        return mayBeRebuilt || standing.token() <= surviving;
+    }
+
+    /** Returns a token above those that were probably issued after the highest one that survives. */
+    public static long estimateAbove(final long surviving) {
+        long token = stepAbove(surviving);
+        for (int steps = 1; steps < STEPS_OF_ESTIMATE && Token.term(token) <= TERM_OF_PRECAUTIONS_MAX; steps++) {
+            token = stepAbove(token);
+        }
+        return token;
     }
 
     /** Returns the last token before the term that is one step above that of a token. */
-    public static long stepAbove(final long token) {
+    static long stepAbove(final long token) {
         final long term = Token.term(token) + STEP;
         return term > Token.TERM_MAX - STEP ? token : Token.of(term - 1, Token.SERIAL_MAX);
     }

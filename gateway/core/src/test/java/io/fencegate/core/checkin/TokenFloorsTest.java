@@ -25,14 +25,15 @@ class TokenFloorsTest {
         "the journal has an unreported fence,     0,    2/50, 2/60, 2/55, 0,    2/55",
         "the registered floor is higher,          3/1,  2/50, 3/9,  2/40, 0,    3/1",
         "the stored floor is higher,              0,    2/50, 2/60, 2/40, 2/99, 2/99",
-        "a rolled-back sequencer,                 0,    2/50, 2/60, 2/60, 0,    65537/last",
-        "a rebuilt sequencer,                      ,        , 0/1,  2/40, 0,    65537/last",
-        "one that has issued many tokens since,    ,        , 9/1,  2/40, 0,    65537/last",
+        "a rolled-back sequencer,                 0,    2/50, 2/60, 2/60, 0,    262142/last",
+        "a rebuilt sequencer,                      ,        , 0/1,  2/40, 0,    262142/last",
+        "one that has issued many tokens since,    ,        , 9/1,  2/40, 0,    262142/last",
         "one that has been raised since,           ,        , 65536/1, 2/40, 0, 2/40",
         "a journal that only init has registered, 3/1,      , 9/1,  2/40, 0,    3/1",
-        "nothing survives,                         ,        , 0/1,  0,    0,    65535/last",
+        "nothing survives,                         ,        , 0/1,  0,    0,    262140/last",
+        "the upper half of the terms,              ,        , 0/1,  4194304/1, 0, 4259839/last",
     })
-    void aFloorIsAboveWhatSurvivesAndAStepAboveWhatMayBeLost(final ArgumentsAccessor row) {
+    void aFloorIsAboveWhatSurvivesAndStepsAboveWhatMayBeLost(final ArgumentsAccessor row) {
         final JournalRegistry registry = new JournalRegistry();
         registry.enableCheckIns();
         final JournalEntry journal = new JournalEntry(Partition.WHOLE, 1, token(row.getString(1)), 0, "");
