@@ -181,6 +181,35 @@ class RecoveryAdviceTest {
                 1, journals.lines().filter(line -> line.contains(" floor=0 ")).count(), journals);
     }
 
+    @Test
+    void backupsAndTheSealKeyRestoreAllOfUp() throws Exception {
+        final String up = "up --nodes 1 --partitions 2";
+        final Spawned lost = ready(start("d", up));
+        acquireAndWrite("d");
+        for (final String partition : List.of("partition0", "partition1")) {
+            assertEquals(
+                    0,
+                    InProcess.run("backup", path("d/" + partition), path("backups/" + partition))
+                            .exitCode());
+        }
+        final String old = acquireAndWrite("d");
+        fence("d", old);
+        stop(lost);
+
+        final String first = "restore " + path("backups/partition0");
+        assertTrue(run(2, "new/partition0", first).err().contains("put its key back as " + path("new/seal.key")));
+        shell("install -D -m 600 d/seal.key new/seal.key");
+        assertTrue(run(0, "new/partition0", first).err().contains("floor is an estimate"));
+        final Spawned early = start("new", up);
+        assertEquals(2, early.awaitExit(), early.err());
+        assertTrue(early.err().contains("a partition's directory is missing"), early.err());
+        run(0, "new/partition1", "restore " + path("backups/partition1"));
+        ready(start("new", up));
+
+        assertStale("new", old);
+        acquireAndWrite("new");
+    }
+
     private Spawned startSequencer() throws IOException {
         assertEquals(0, InProcess.run("keygen", path("seal.key")).exitCode());
         addSettings(

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The gateways that {@code up} runs: one for each partition, single or replicated. With several partitions, each has
@@ -78,8 +79,12 @@ public final class LocalGateways {
             return;
         }
         requireNoSettingOfOne(configuration);
-        final boolean isNew =
-                !DataDirectory.hadJournal(directory) && Files.notExists(DataDirectory.sequencer(directory));
+        final boolean hasRestored = IntStream.range(0, count)
+                .anyMatch(index ->
+                        Files.exists(Gateways.journalOf(configuration, PartitionDirectories.of(directory, index))));
+        final boolean isNew = !hasRestored
+                && !DataDirectory.hadJournal(directory)
+                && Files.notExists(DataDirectory.sequencer(directory));
         PartitionDirectories.mark(directory, count);
         for (int index = 0; index < count; index++) {
             final Path own = PartitionDirectories.of(directory, index);
