@@ -234,6 +234,150 @@ class CheckInRulesTest {
         assertFalse(CheckInRules.isIndependent(other, leftOut, other));
     }
 
+    /** The registered journal is of cluster 77. The stamps belong to the journal that has the state's floor. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name, role, floor, cluster, state's floor, confirmed, pending, refusal, intent, fence, result
+        "a cluster that formed unseen,  MEMBER,   20, 77, 20, 0, 0,             , NONE,    50, replaces",
+        "one that lacks a fence,        MEMBER,   20, 77, 20, 0, 0,             , NONE,    49, FLOOR_TOO_LOW",
+        "a successor with other members, MEMBER,  50, 78, 50, 0, 0,             , NONE,     0, replaces if silent",
+        "an import with a low floor,    IMPORTED, 20, 77, 10, 5, 0,             , REPLACE, 50, FLOOR_TOO_LOW",
+        "a replaced cluster,            MEMBER,    9, 77,  9, 5, 0,             , RESEED,  50, TAKEN",
+        "a reseed in another cluster,   MEMBER,   10, 78, 10, 0, 0,             , RESEED,   0, accepted if silent",
+        "a member that was too early,   MEMBER,   10, 77,  0, 0, 0, TAKEN,        NONE,    50, ROLLED_BACK",
+        "a member that was replaced,    MEMBER,   10, 77, 10, 5, 0, TAKEN,        NONE,    50, TAKEN",
+        "a gateway that was too early,  SINGLE,   10,  0,  0, 0, 0, TAKEN,        NONE,    50, TAKEN",
+        "another journal's stamp,       SINGLE,   10,  0,  9, 5, 0,             , NONE,    50, ROLLED_BACK",
+        "its pending stamp,             SINGLE,   10,  0,  9, 4, 5,             , NONE,    50, ROLLED_BACK",
+        "a low floor after a lost reply, SINGLE,  20,  0, 10, 4, 5,             , NONE,    50, replaces if silent",
+        "a low floor on another journal, SINGLE,  20,  0,  9, 5, 0,             , NONE,    50, FLOOR_TOO_LOW",
+        "floor 0 after a refusal,       SINGLE,   10,  0, 10, 4, 0, ROLLED_BACK,  INTACT,  50, accepted if silent",
+        "init of a refused successor,   SINGLE,   50,  0, 50, 0, 0, ROLLED_BACK,  REPLACE,  0, ROLLED_BACK",
+        "a successor that had to wait,  SINGLE,   50,  0, 50, 0, 0, IN_USE,       NONE,     0, replaces if silent",
+        "the init that it waited for,   SINGLE,   50,  0, 50, 0, 0, UNREGISTERED, REPLACE,  0, replaces",
+        "a start instead,               SINGLE,   50,  0, 50, 0, 0, UNREGISTERED, NONE,     0, UNREGISTERED",
+    })
+    void decidesAboutClustersAndEarlierRefusals(final ArgumentsAccessor row) {
+        rebuild();
+        report(new JournalEntry(Partition.WHOLE, 1, 10, 77, "here"), 0, 5);
+        final JournalEntry own = new JournalEntry(Partition.WHOLE, 1, row.getLong(2), row.getLong(3), "here");
+        final CheckInState state = state(journal(1, row.getLong(4), "here"), row.getLong(5), row.getLong(6))
+                .refused(row.get(7) == null ? null : new Refusal(row.get(7, Objection.class), 60))
+                .with(row.get(8, Intent.class));
+
+        assertEquals(row.getString(10), decide(server(row.get(1, Server.Role.class), own), state, row.getLong(9)));
+    }
+
+    /** A journal with ID 1, floor 20, cluster 77 and no location has replaced the registered one, and has not reported. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                         role, ID, floor, cluster, stored floor, refusal, result
+        "a member that lags,             MEMBER, 1, 20, 77, 20,            , accepted if silent",
+        "a gateway that lacks the fence, SINGLE, 1, 20,  0, 20,            , FLOOR_TOO_LOW",
+        "one whose floor covers it,      SINGLE, 1, 20,  0, 50,            , accepted if silent",
+        "a successor at any location,    SINGLE, 1, 50,  0, 50,            , replaces if silent",
+        "the cluster's other journal,    MEMBER, 2, 20, 77, 20,            , replaces",
+        "one with a lower floor,         MEMBER, 2, 19, 77, 19,            , TAKEN",
+        "one of other members,           MEMBER, 2, 20, 78, 20,            , TAKEN",
+        "one that was refused,           MEMBER, 2, 20, 77, 20, ROLLED_BACK, TAKEN",
+    })
+    void decidesBeforeAReplacementHasReported(final ArgumentsAccessor row) {
+        registry.change(
+                new JournalChange(RegistryAction.ADOPT, new JournalEntry(Partition.WHOLE, 1, 20, 77, "")), true);
+        final JournalEntry own =
+                new JournalEntry(Partition.WHOLE, row.getLong(2), row.getLong(3), row.getLong(4), "there");
+        final Server server = new Server(row.get(1, Server.Role.class), 0, own, row.getLong(5), 1, false);
+        final Refusal refusal = row.get(6) == null ? null : new Refusal(row.get(6, Objection.class), 60);
+
+        assertEquals(row.getString(7), decide(server, CheckInState.initial(0).refused(refusal), 0));
+    }
+
+    /** Its journal does not name the floor, so the registry takes its look for another journal's. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                     partitions, stored floor, result
+        "a member of a child,        4, 10, accepted if silent",
+        "a child of an older floor,  4,  9, OVERLAP",
+        "a partition that is no part, 3, 10, OVERLAP",
+    })
+    void decidesAboutAMemberAfterASplit(final String name, final int count, final long floor, final String result) {
+        rebuild();
+        final JournalEntry parent = new JournalEntry(new Partition(0, 2), 1, 10, 77, "here");
+        report(parent, 0, 5);
+        final JournalEntry child = new JournalEntry(new Partition(0, count), 1, 0, 77, "here");
+        final Server server = new Server(Server.Role.IMPORTED, 0, child, floor, 1, false);
+
+        assertEquals(result, decide(server, state(parent, 5, 0), 0));
+    }
+
+    @Test
+    void aSequencerWithoutReportsLiftsOnlyTheRefusalThatAwaitsInit() {
+        final Server server = server(Server.Role.SINGLE, REGISTERED);
+        final CheckInState state = state(REGISTERED, 0, 0);
+        final CheckInState awaiting = state.refused(new Refusal(Objection.UNREGISTERED, 60));
+        rebuild();
+        assertEquals("accepted", decide(server, awaiting.with(Intent.REPLACE), FENCE));
+
+        registry.change(new JournalChange(RegistryAction.ADOPT, REGISTERED), true);
+        final CheckInState rolledBack = state.refused(new Refusal(Objection.ROLLED_BACK, 60));
+        assertEquals("ROLLED_BACK", decide(server, rolledBack.with(Intent.INTACT), FENCE));
+    }
+
+    /** The server's journal has ID 1, and does not say which floor an operator gave. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                          role, stored floor, state's ID and floor, registry's ID and floor, result
+        "a single gateway,                SINGLE, 10, 1, 10, 1, 10,  0",
+        "a member's last check-in,        MEMBER, 10, 1, 10, 1,  5, 10",
+        "the registry,                    MEMBER, 10, 1,  5, 1, 10, 10",
+        "other journals,                  MEMBER, 10, 2, 10, 2, 10,  0",
+        "floors that it does not enforce, MEMBER,  9, 1, 10, 1, 10,  0",
+    })
+    void aMemberClaimsOnlyAFloorThatItEnforces(final ArgumentsAccessor row) {
+        final Server server = new Server(row.get(1, Server.Role.class), 0, journal(1, 0, ""), row.getLong(2), 1, false);
+        final CheckInState state = state(journal(row.getLong(3), row.getLong(4), ""), 0, 0);
+        final JournalEntry known = journal(row.getLong(5), row.getLong(6), "");
+
+        assertEquals(row.getLong(7), CheckInRules.entryOf(server, state, known).floor());
+    }
+
+    /** The server's journal has ID 1, and is of cluster 77. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        // name,                     registry's ID and cluster, state's ID, intent, is refused, result
+        "another gateway is there,   2, 78, 0, NONE,        false, true",
+        "nobody is,                   ,   , 0, NONE,        false, false",
+        "it is registered,           1, 78, 0, NONE,        false, false",
+        "its cluster is,             2, 77, 0, NONE,        false, false",
+        "it has checked in before,   2, 78, 1, NONE,        false, false",
+        "init has run,               2, 78, 0, REPLACE,     false, false",
+        "it was refused,             2, 78, 0, NONE,        true,  false",
+        "it has stayed out before,   2, 78, 1, INDEPENDENT, false, true",
+        "the sequencer was rebuilt,   ,   , 0, INDEPENDENT, false, true",
+        "it was registered since,    1, 77, 0, INDEPENDENT, false, false",
+    })
+    void onlyAJournalThatWasNeverRegisteredStaysOutOfTheRegistry(final ArgumentsAccessor row) {
+        final JournalEntry own = new JournalEntry(Partition.WHOLE, 1, 0, 77, "");
+        final JournalEntry known =
+                row.get(1) == null ? null : new JournalEntry(Partition.WHOLE, row.getLong(1), 0, row.getLong(2), "");
+        final CheckInState state = state(journal(row.getLong(3), 0, ""), 0, 0)
+                .with(row.get(4, Intent.class))
+                .refused(row.getBoolean(5) ? new Refusal(Objection.TAKEN, 1) : null);
+
+        assertEquals(row.getBoolean(6), CheckInRules.isIndependent(own, state, known));
+    }
+
+    @ParameterizedTest(name = "floor={0} registered={1}")
+    @CsvSource({"70, 60, 71", "60, 70, 71", "9223372036854775807, 60, 9223372036854775807"})
+    void aRefusalRequiresAFloorAboveBothJournals(final long floor, final long registered, final long required) {
+        registry.change(new JournalChange(RegistryAction.ADOPT, journal(1, registered, "here")), true);
+        final Server server = server(Server.Role.SINGLE, journal(2, floor, "there"));
+
+        assertEquals(
+                new Refusal(Objection.TAKEN, required),
+                CheckInRules.refusalOf(Objection.TAKEN, server.journal(), look(server)));
+    }
+
     private void rebuild() {
         registry = new JournalRegistry();
         registry.enableCheckIns();

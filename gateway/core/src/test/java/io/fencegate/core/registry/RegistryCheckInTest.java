@@ -97,6 +97,16 @@ class RegistryCheckInTest {
     }
 
     @Test
+    void aMoveKeepsTheProgressAndLeavesNoGap() {
+        final Progress before = report(REPORT, KNOWN, 0, 3).progress();
+
+        assertEquals(before, report(REPORT, KNOWN.withLocation("other"), 3, 3).progress());
+        registry.change(new JournalChange(RegistryAction.ADOPT, KNOWN), true);
+        assertEquals(before, registry.progressOf(KNOWN));
+        assertFalse(registry.hasGaps());
+    }
+
+    @Test
     void theOtherPartOfASplitHasTheStampOfAStoppedParent() {
         report(REPORT, KNOWN, 0, 3);
         report(REPORT, entry(2, 4, 1, 5), 3, 4);
@@ -140,6 +150,7 @@ class RegistryCheckInTest {
         }
         final JournalEntry chosen = new JournalEntry(KNOWN.partition(), 2, floor, 7, "gw");
 
+        assertEquals(RegistryOutcome.TAKEN, report(REPORT, chosen, 0, 1).outcome());
         assertEquals(outcome, report(REPLACE, chosen, 0, 1).outcome());
     }
 
