@@ -40,11 +40,11 @@
         <module>gateway/replica</module>
         <module>gateway/client</module>
         <module>gateway/testkit</module>
-        <module>gateway/zookeeper</module>
-        <module>gateway/etcd</module>
-        <module>gateway/micrometer</module>
-        <module>gateway/shedlock</module>
-        <module>gateway/spring</module>
+        <module>gateway/integrations/zookeeper</module>
+        <module>gateway/integrations/etcd</module>
+        <module>gateway/integrations/micrometer</module>
+        <module>gateway/integrations/shedlock</module>
+        <module>gateway/integrations/spring</module>
         <module>gateway/proxy</module>
         <module>gateway/app</module>
         <module>benchmarks</module>

@@ -76,7 +76,7 @@ class DocumentsTest {
     }
 
     private static List<Path> modules() throws IOException {
-        try (Stream<Path> poms = Files.walk(ROOT, 3)) {
+        try (Stream<Path> poms = Files.walk(ROOT, 4)) {
             return poms.filter(file -> file.endsWith("pom.xml"))
                     .filter(file -> !file.toString().contains("/target/"))
                     .map(Path::getParent)

@@ -72,10 +72,12 @@ class HouseTest {
     @Test
     void everyModuleOfTheBuildHasItsImportRule() throws Exception {
         final Map<String, Path> built = new TreeMap<>();
-        try (Stream<Path> poms = Files.walk(ROOT, 3)) {
+        try (Stream<Path> poms = Files.walk(ROOT, 4)) {
             poms.filter(path -> path.endsWith("pom.xml") && !path.getParent().equals(ROOT))
                     .filter(path -> !path.toString().contains("/target/"))
                     .filter(path -> !path.startsWith(ROOT.resolve("docs")))
+                    .filter(path -> !path.startsWith(ROOT.resolve(".ci")))
+                    .filter(path -> !path.startsWith(ROOT.resolve("benchmarks/peers")))
                     .map(Path::getParent)
                     .forEach(module -> built.put(module.getFileName().toString(), module));
         }

@@ -6,7 +6,7 @@
         <groupId>io.fencegate</groupId>
         <artifactId>fencegate-parent</artifactId>
         <version>0.1.0-SNAPSHOT</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
 
     <artifactId>fencegate-shedlock</artifactId>
