@@ -29,8 +29,9 @@
 
     <modules>
         <module>gateway/bom</module>
-        <module>codecs</module>
         <module>gateway/testsupport</module>
+        <module>gateway/transport</module>
+        <module>codecs</module>
         <module>tuning</module>
         <module>gateway/core</module>
         <module>journal</module>
@@ -259,6 +260,11 @@
                 <artifactId>fencegate-testsupport</artifactId>
                 <version>${project.version}</version>
                 <scope>test</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-transport</artifactId>
+                <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.fencegate</groupId>

@@ -21,6 +21,11 @@
 
     <dependencies>
         <dependency>
+            <!-- Unused here. Earlier releases of this artifact had its idle strategies and wake-ups. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
@@ -96,6 +101,9 @@
                                         <exclude>io.aeron</exclude>
                                         <exclude>net.openhft</exclude>
                                     </excludes>
+                                    <includes>
+                                        <include>io.fencegate:fencegate-transport</include>
+                                    </includes>
                                 </bannedDependencies>
                             </rules>
                         </configuration>

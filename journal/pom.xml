@@ -58,6 +58,7 @@
                                     </excludes>
                                     <includes>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>

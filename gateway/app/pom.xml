@@ -30,6 +30,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-journal</artifactId>
         </dependency>
         <dependency>
@@ -385,6 +389,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>io.fencegate:fencegate-journal</include>
                                         <include>io.fencegate:fencegate-cluster</include>
                                         <include>io.fencegate:fencegate-sequencer</include>

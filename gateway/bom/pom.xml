@@ -93,6 +93,11 @@
             </dependency>
             <dependency>
                 <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-transport</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-tuning</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -23,6 +23,10 @@
             <artifactId>fencegate-codecs</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
@@ -67,6 +71,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
@@ -80,6 +85,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>org.agrona:agrona</include>
                                         <include>io.aeron:aeron-client</include>
                                         <include>io.aeron:aeron-annotations</include>

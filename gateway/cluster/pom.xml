@@ -27,6 +27,10 @@
             <artifactId>fencegate-codecs</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
@@ -63,6 +67,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>

@@ -30,6 +30,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-journal</artifactId>
         </dependency>
         <dependency>
@@ -85,6 +89,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
                                         <include>io.fencegate:fencegate-journal</include>
                                         <include>io.fencegate:fencegate-storage</include>
                                         <include>io.fencegate:fencegate-cluster</include>

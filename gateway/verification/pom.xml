@@ -36,6 +36,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-journal</artifactId>
         </dependency>
         <dependency>

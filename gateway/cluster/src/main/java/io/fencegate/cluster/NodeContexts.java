@@ -22,7 +22,7 @@ import io.fencegate.cluster.driver.MemberSendEndpoint;
 import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.integrity.FrameChecksum;
-import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.transport.net.HostAddresses;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

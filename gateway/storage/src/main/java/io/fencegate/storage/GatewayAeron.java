@@ -1,7 +1,7 @@
 package io.fencegate.storage;
 
 import io.aeron.Aeron;
-import io.fencegate.codecs.clock.DriverClock;
+import io.fencegate.transport.clock.DriverClock;
 
 /** Connects the gateway to its media driver, with a clock that tolerates steps of the wall clock. */
 final class GatewayAeron {

@@ -5,7 +5,7 @@ import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.client.sequencer.ReplyRoute;
-import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.transport.net.HostAddresses;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

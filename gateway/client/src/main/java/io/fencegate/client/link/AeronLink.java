@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.codecs.clock.DriverClock;
+import io.fencegate.transport.clock.DriverClock;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.fencegate.client.link;
 
 import io.aeron.driver.DefaultNameResolver;
-import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.transport.net.HostAddresses;
 import java.net.InetAddress;
 
 /**

@@ -1,7 +1,7 @@
 package io.fencegate.cluster.driver;
 
 import io.aeron.driver.DefaultNameResolver;
-import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.transport.net.HostAddresses;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Set;

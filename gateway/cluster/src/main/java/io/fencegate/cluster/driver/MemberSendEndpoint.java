@@ -8,7 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
-import io.fencegate.codecs.net.HostAddresses;
+import io.fencegate.transport.net.HostAddresses;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

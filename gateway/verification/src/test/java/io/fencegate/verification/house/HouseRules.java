@@ -27,15 +27,16 @@ final class HouseRules {
     static final Map<String, Set<String>> MODULES = new TreeMap<>(Map.ofEntries(
             Map.entry("bom", Set.of()),
             Map.entry("codecs", Set.of()),
+            Map.entry("transport", Set.of()),
             Map.entry("core", Set.of()),
             Map.entry("tuning", Set.of()),
             Map.entry("testsupport", Set.of()),
             Map.entry("journal", Set.of("codecs")),
-            Map.entry("cluster", Set.of("core", "codecs")),
-            Map.entry("sequencer", Set.of("core", "codecs", "cluster")),
-            Map.entry("storage", Set.of("core", "journal", "codecs")),
-            Map.entry("replica", Set.of("core", "journal", "codecs", "storage", "cluster")),
-            Map.entry("client", Set.of("core.access", "core.grant", "core.login", "core.registry", "codecs")),
+            Map.entry("cluster", Set.of("core", "codecs", "transport")),
+            Map.entry("sequencer", Set.of("core", "codecs", "transport", "cluster")),
+            Map.entry("storage", Set.of("core", "journal", "codecs", "transport")),
+            Map.entry("replica", Set.of("core", "journal", "codecs", "transport", "storage", "cluster")),
+            Map.entry("client", Set.of("core.access", "core.grant", "core.login", "core.registry", "codecs", "transport")),
             Map.entry("zookeeper", Set.of("core.grant", "client")),
             Map.entry("etcd", Set.of("core.grant", "client")),
             Map.entry("micrometer", Set.of("core.grant", "client")),
@@ -43,13 +44,13 @@ final class HouseRules {
             Map.entry("spring", Set.of("core.grant", "client", "micrometer", "shedlock", "testkit")),
             Map.entry(
                     "proxy",
-                    Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "client")),
-            Map.entry("testkit", Set.of("core", "codecs", "journal", "cluster", "sequencer", "storage", "client")),
+                    Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "transport", "client")),
+            Map.entry("testkit", Set.of("core", "codecs", "transport", "journal", "cluster", "sequencer", "storage", "client")),
             Map.entry(
                     "app",
                     Set.of(
                             "core",
-                            "codecs",
+                            "codecs", "transport",
                             "journal",
                             "cluster",
                             "sequencer",
@@ -62,7 +63,7 @@ final class HouseRules {
                     "benchmarks",
                     Set.of(
                             "core",
-                            "codecs",
+                            "codecs", "transport",
                             "journal",
                             "cluster",
                             "sequencer",
@@ -75,7 +76,7 @@ final class HouseRules {
                     "verification",
                     Set.of(
                             "core",
-                            "codecs",
+                            "codecs", "transport",
                             "journal",
                             "cluster",
                             "sequencer",
@@ -211,7 +212,8 @@ final class HouseRules {
     }
 
     private static boolean within(final JavaClass target, final String name) {
-        final String packageName = target.getPackageName();
+        // Two packages of the transport module have their released names.
+        final String packageName = target.getPackageName().replaceFirst("codecs(?=\\.(?:idle|wakeup)$)", "transport");
         return packageName.equals(ROOT + name) || packageName.startsWith(ROOT + name + ".");
     }
 }

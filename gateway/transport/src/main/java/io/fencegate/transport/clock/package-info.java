@@ -1,2 +1,2 @@
 /** Internal: the media driver's clock. */
-package io.fencegate.codecs.clock;
+package io.fencegate.transport.clock;

@@ -1,2 +1,2 @@
 /** Internal: host name lookups for media drivers. */
-package io.fencegate.codecs.net;
+package io.fencegate.transport.net;

@@ -1,4 +1,4 @@
-package io.fencegate.codecs.net;
+package io.fencegate.transport.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

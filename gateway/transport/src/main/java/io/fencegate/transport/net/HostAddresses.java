@@ -1,4 +1,4 @@
-package io.fencegate.codecs.net;
+package io.fencegate.transport.net;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

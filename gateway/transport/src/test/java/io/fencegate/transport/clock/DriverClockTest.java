@@ -1,4 +1,4 @@
-package io.fencegate.codecs.clock;
+package io.fencegate.transport.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

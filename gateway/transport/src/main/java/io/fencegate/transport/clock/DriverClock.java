@@ -1,4 +1,4 @@
-package io.fencegate.codecs.clock;
+package io.fencegate.transport.clock;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

@@ -1,2 +1,0 @@
-/** Internal: idle strategies. */
-package io.fencegate.codecs.idle;

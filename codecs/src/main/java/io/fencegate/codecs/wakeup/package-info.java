@@ -1,2 +1,0 @@
-/** Internal: waking sleeping agents and media drivers. */
-package io.fencegate.codecs.wakeup;
