@@ -40,6 +40,7 @@
         <module>gateway/storage</module>
         <module>gateway/replica</module>
         <module>gateway/client</module>
+        <module>gateway/assembly</module>
         <module>gateway/testkit</module>
         <module>gateway/integrations/zookeeper</module>
         <module>gateway/integrations/etcd</module>
@@ -223,6 +224,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-replica</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-assembly</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -58,6 +58,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-assembly</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-proxy</artifactId>
         </dependency>
         <dependency>
@@ -396,6 +400,7 @@
                                         <include>io.fencegate:fencegate-storage</include>
                                         <include>io.fencegate:fencegate-replica</include>
                                         <include>io.fencegate:fencegate-client</include>
+                                        <include>io.fencegate:fencegate-assembly</include>
                                         <include>io.fencegate:fencegate-proxy</include>
                                         <include>io.fencegate:fencegate-tuning</include>
                                         <include>io.fencegate:fencegate-testsupport:*:jar:test</include>

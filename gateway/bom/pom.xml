@@ -23,6 +23,11 @@
             </dependency>
             <dependency>
                 <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-assembly</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-client</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.logs.DiskUseRig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;

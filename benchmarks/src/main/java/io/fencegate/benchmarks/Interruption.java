@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.Signals;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Signals;
 
 /**
  * Ctrl-C: the first ends the run after the block under way, so that what was measured is shown; the second ends the

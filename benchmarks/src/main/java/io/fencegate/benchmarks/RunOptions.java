@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.report.Environment;
 import io.fencegate.benchmarks.report.ResultsFolder;
 import java.io.IOException;

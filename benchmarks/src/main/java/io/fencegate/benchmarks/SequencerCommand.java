@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.rig.Effort;

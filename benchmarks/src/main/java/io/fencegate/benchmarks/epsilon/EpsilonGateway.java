@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.epsilon;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.benchmarks.rig.RoleProcesses;
 import java.nio.file.Path;
 import java.util.ArrayList;

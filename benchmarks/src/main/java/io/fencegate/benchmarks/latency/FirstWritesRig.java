@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.Subject;
 import io.fencegate.benchmarks.measure.Goal;

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.logs;
 
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.logs;
 
 import io.aeron.CommonContext;
-import io.fencegate.app.launch.Components;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;

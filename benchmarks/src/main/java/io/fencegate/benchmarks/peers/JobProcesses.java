@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.app.launch.Components;
+import io.fencegate.assembly.process.Components;
 import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;

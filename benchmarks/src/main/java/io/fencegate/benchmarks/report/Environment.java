@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.report;
 
-import io.fencegate.app.cli.JsonObject;
+import io.fencegate.assembly.output.JsonObject;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.rig;
 
-import io.fencegate.app.cores.ProcessThreads;
+import io.fencegate.assembly.threads.ProcessThreads;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.CorePlan;
 import io.fencegate.tuning.cpu.CpuList;

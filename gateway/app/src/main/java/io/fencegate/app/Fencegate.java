@@ -1,8 +1,8 @@
 package io.fencegate.app;
 
-import io.fencegate.app.cli.ColorChoice;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.ProcessHalt;
+import io.fencegate.assembly.output.ColorChoice;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.ProcessHalt;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.fencegate.app;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;

@@ -2,8 +2,8 @@ package io.fencegate.app;
 
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.NativeDirectory;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.ValueSyntax;
+import io.fencegate.assembly.config.ValueSyntax;
+import io.fencegate.assembly.output.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

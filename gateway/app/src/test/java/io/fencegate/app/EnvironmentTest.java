@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.Configuration;
-import io.fencegate.app.config.EnvironmentSettings;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.config.EnvironmentSettings;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
 import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.launch.MemberAddresses;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;

@@ -3,7 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.launch.MemberAddresses;
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.MemberConfig;

@@ -3,7 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.FirewalledNetwork.Command;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.latency.subject;
 
 import io.aeron.driver.MediaDriver;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
 import io.fencegate.benchmarks.latency.loop.Subject;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.rig.WriteStream;

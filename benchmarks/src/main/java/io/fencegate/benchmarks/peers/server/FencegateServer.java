@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.peers.server;
 
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.benchmarks.rig.FreeEndpoints;
 import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.LocalEndpoints;

@@ -2,8 +2,8 @@ package io.fencegate.benchmarks.peers.subject;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
 import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;

@@ -1,14 +1,14 @@
 package io.fencegate.app.audit;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.journal.BackupChoice;
-import io.fencegate.app.launch.ShutdownSignal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.ShutdownSignal;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReader;
@@ -180,7 +180,7 @@ public final class AuditCommand implements Callable<Integer> {
         } catch (final JournalForeignException invalid) {
             throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
+            throw new CommandException(ExitCode.USAGE, FailureText.describe(failed));
         } catch (final JournalTrimmedException trimmed) {
             throw new CommandException(ExitCode.REFUSED, trimmed.getMessage());
         } catch (final JournalCorruptException corrupt) {

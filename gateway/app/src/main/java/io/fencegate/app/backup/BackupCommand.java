@@ -1,16 +1,16 @@
 package io.fencegate.app.backup;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.journal.JournalChoice;
-import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.request.ClientCommand;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalTrimmedException;
@@ -142,7 +142,7 @@ public final class BackupCommand extends ClientCommand {
         try {
             return CompletenessCheck.await(journal, MEMBER_TIMEOUT);
         } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, Failures.describe(failed) + UNCHANGED);
+            throw new CommandException(ExitCode.USAGE, FailureText.describe(failed) + UNCHANGED);
         } finally {
             progress.close();
         }
@@ -178,7 +178,7 @@ public final class BackupCommand extends ClientCommand {
         } catch (final IOException | UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot back up: target=" + target + " reason=" + Failures.reason(failed) + UNCHANGED);
+                    "cannot back up: target=" + target + " reason=" + FailureText.reason(failed) + UNCHANGED);
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

@@ -1,23 +1,22 @@
 package io.fencegate.app.backup;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.init.NewFloor;
-import io.fencegate.app.init.StoredJournal;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.GatewayDirectory;
-import io.fencegate.app.launch.Gateways;
-import io.fencegate.app.launch.PartitionDirectories;
-import io.fencegate.app.launch.StoppedSequencer;
 import io.fencegate.app.request.ClientCommand;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.init.NewFloor;
+import io.fencegate.assembly.init.StoredJournal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
@@ -131,7 +130,7 @@ public final class RestoreCommand extends ClientCommand {
         PartitionDirectories.requireOneGateway(directory);
         GatewayDirectory.requireSingle(directory);
         final JournalConfig journal = new JournalConfig(
-                Gateways.journalOf(settings, directory),
+                DataDirectory.journalOf(settings, directory),
                 settings.get(Settings.JOURNAL_SEGMENT_LENGTH),
                 settings.get(Settings.JOURNAL_FREE_FLOOR),
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
@@ -165,7 +164,7 @@ public final class RestoreCommand extends ClientCommand {
         } catch (final IOException | UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot restore: journal=" + journal.directory() + " reason=" + Failures.reason(failed)
+                    "cannot restore: journal=" + journal.directory() + " reason=" + FailureText.reason(failed)
                             + "; the backup is unchanged: fix the cause and run this command again");
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(

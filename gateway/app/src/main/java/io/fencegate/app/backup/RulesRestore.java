@@ -1,15 +1,15 @@
 package io.fencegate.app.backup;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.PartitionDirectories;
-import io.fencegate.app.launch.StoppedSequencer;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.session.lease.SequencerLimits;
 import io.fencegate.core.access.AccessRule;
@@ -96,7 +96,7 @@ final class RulesRestore {
 
     /** Describes a client's failure, which may also be that of its media driver. */
     static String reasonOf(final RuntimeException failure) {
-        return failure instanceof CommandException ? failure.getMessage() : Failures.describe(failure);
+        return failure instanceof CommandException ? failure.getMessage() : FailureText.describe(failure);
     }
 
     /** Restores the rules of a backup whose journal has been restored. A failure is only a warning. */
@@ -247,6 +247,6 @@ final class RulesRestore {
 
     private static CommandException unreadable(final Path backup, final IOException failure) {
         return new CommandException(
-                ExitCode.USAGE, "cannot read the backup: dir=" + backup + " reason=" + Failures.reason(failure));
+                ExitCode.USAGE, "cannot read the backup: dir=" + backup + " reason=" + FailureText.reason(failure));
     }
 }

@@ -1,14 +1,18 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.app.config.AeronSettings;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.ConfigurationValidator;
-import io.fencegate.app.config.EnvironmentSettings;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
-import io.fencegate.app.config.ValueSyntax;
+import io.fencegate.assembly.config.AeronSettings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.ConfigurationValidator;
+import io.fencegate.assembly.config.EnvironmentSettings;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.config.ValueSyntax;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.output.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;

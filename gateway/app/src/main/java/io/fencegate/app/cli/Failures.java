@@ -1,11 +1,13 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.OutputClosedException;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.codecs.text.NameText;
-import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +27,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String JSON_OPTION = "--json";
-    private static final int CAUSES_MAX = 4;
     private static final Pattern URL_LOGIN = Pattern.compile("(fencegate://[^:@\\s]*:)\\S*@");
 
     private final Terminal terminal;
@@ -39,7 +40,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         final String command = invalid.getCommandLine().getCommandSpec().qualifiedName(" ");
         return report(
                 ExitCode.USAGE,
-                withRange(oneLine(invalid.getMessage())) + suggestion(invalid) + "; see: " + command + " --help",
+                withRange(FailureText.oneLine(invalid.getMessage())) + suggestion(invalid) + "; see: " + command + " --help",
                 null,
                 wantsJson(Arrays.asList(args)));
     }
@@ -64,7 +65,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         }
         // Chronicle keeps only the text of the error.
         if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
+                .limit(FailureText.CAUSES_MAX)
                 .anyMatch(cause -> cause.toString().contains(UnsatisfiedLinkError.class.getName()))) {
             return report(
                     ExitCode.USAGE,
@@ -75,42 +76,10 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         }
         return report(
                 ExitCode.IMPOSSIBLE,
-                "internal error: " + describe(failure) + at(failure)
+                "internal error: " + FailureText.describe(failure) + at(failure)
                         + "; please report it with the command that you ran",
                 null,
                 json);
-    }
-
-    /**
-     * Describes a failed file operation in the operating system's words, with the file if it is known.
-     *
-     * @param failure an I/O exception, checked or wrapped
-     */
-    public static String reason(final Exception failure) {
-        final Throwable cause = failure instanceof UncheckedIOException wrapper ? wrapper.getCause() : failure;
-        if (cause instanceof NoSuchFileException missing) {
-            return missing.getFile() + ": No such file or directory";
-        }
-        if (cause instanceof AccessDeniedException denied) {
-            return denied.getFile() + ": Permission denied";
-        }
-        final boolean hasReason =
-                cause instanceof FileSystemException file ? file.getReason() != null : cause.getMessage() != null;
-        return hasReason ? oneLine(cause.getMessage()) : describe(cause);
-    }
-
-    /** Returns the types and messages of a failure and its causes, on one line. */
-    public static String describe(final Throwable failure) {
-        final StringBuilder text = new StringBuilder();
-        int depth = 0;
-        for (Throwable cause = failure; cause != null && depth < CAUSES_MAX; cause = cause.getCause(), depth++) {
-            text.append(depth == 0 ? "" : ", caused by ")
-                    .append(cause.getClass().getSimpleName());
-            if (cause.getMessage() != null) {
-                text.append(": ").append(oneLine(cause.getMessage()));
-            }
-        }
-        return text.toString();
     }
 
     /** Adds the remedy to an error about a read-only file system, which a sandbox can cause on a writable disk. */
@@ -177,9 +146,5 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
             return ", did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?";
         }
         return "";
-    }
-
-    private static String oneLine(final String message) {
-        return message == null ? "" : message.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

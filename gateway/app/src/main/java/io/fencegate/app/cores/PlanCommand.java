@@ -1,12 +1,13 @@
 package io.fencegate.app.cores;
 
 import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.threads.Pinning;
 import io.fencegate.tuning.cpu.CorePlan;
 import io.fencegate.tuning.cpu.CpuList;
 import io.fencegate.tuning.cpu.Topology;

@@ -1,12 +1,12 @@
 package io.fencegate.app.demo;
 
 import io.fencegate.app.audit.AuditReport;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;

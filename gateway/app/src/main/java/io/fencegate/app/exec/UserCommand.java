@@ -1,6 +1,6 @@
 package io.fencegate.app.exec;
 
-import io.fencegate.app.cli.CommandException;
+import io.fencegate.assembly.output.CommandException;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.reflect.Constructor;

@@ -1,10 +1,10 @@
 package io.fencegate.app.file;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
 import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.exec.UserCommand.Pipeline;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
 import io.fencegate.client.file.FencedFile;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class ProducerOutput extends FilterInputStream {
         } catch (final IOException refused) {
             throw new CommandException(
                     ExitCode.COMMAND_NOT_EXECUTABLE,
-                    "cannot start CMD, so nothing was published: reason=" + Failures.reason(refused));
+                    "cannot start CMD, so nothing was published: reason=" + FailureText.reason(refused));
         }
     }
 

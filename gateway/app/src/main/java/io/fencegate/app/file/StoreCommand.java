@@ -1,11 +1,11 @@
 package io.fencegate.app.file;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.request.NameArgument;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.StaleFileTokenException;
 import java.io.IOException;
@@ -62,7 +62,7 @@ abstract class StoreCommand implements Callable<Integer> {
         } catch (final IOException failure) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot use the file store: dir=" + directory + " reason=" + Failures.describe(failure));
+                    "cannot use the file store: dir=" + directory + " reason=" + FailureText.describe(failure));
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.Manifest;
@@ -83,7 +83,7 @@ public record BackupChoice(Path journal, List<Path> backups) {
 
     private static CommandException unreadable(final Path directory, final IOException failed) {
         return new CommandException(
-                ExitCode.USAGE, "cannot read the backups: dir=" + directory + " reason=" + Failures.reason(failed));
+                ExitCode.USAGE, "cannot read the backups: dir=" + directory + " reason=" + FailureText.reason(failed));
     }
 
     private static Path checked(final Path backup, final Terminal terminal) throws IOException {

@@ -1,12 +1,12 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -78,7 +78,7 @@ public final class CheckpointCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.USAGE,
                     "cannot write the checkpoint; any previous one remains valid: dir=" + directory + " reason="
-                            + Failures.describe(failed));
+                            + FailureText.describe(failed));
         } catch (final JournalCorruptException corrupt) {
             throw new CommandException(
                     ExitCode.VIOLATION,

@@ -2,11 +2,11 @@ package io.fencegate.app.journal;
 
 import static io.fencegate.app.journal.SplitParent.refusal;
 
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.init.StoredJournal;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.GatewayDirectory;
-import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.init.StoredJournal;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;

@@ -1,20 +1,20 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.init.NewFloor;
-import io.fencegate.app.init.StoredJournal;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.GatewayDirectory;
-import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.init.NewFloor;
+import io.fencegate.assembly.init.StoredJournal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
@@ -145,7 +145,7 @@ public final class ImportCommand implements Callable<Integer> {
         } catch (final UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    Failures.describe(failed) + "; nothing was lost: fix the cause and run this command again");
+                    FailureText.describe(failed) + "; nothing was lost: fix the cause and run this command again");
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

@@ -1,12 +1,12 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.journal.BackupGuard;
 import io.fencegate.journal.JournalInUseException;
@@ -82,7 +82,7 @@ public final class RepairCommand implements Callable<Integer> {
         } catch (final JournalForeignException | JournalInUseException | IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
+            throw new CommandException(ExitCode.USAGE, FailureText.describe(failed));
         } catch (final JournalCorruptException before) {
             throw new CommandException(ExitCode.VIOLATION, before.getMessage() + "; nothing was changed");
         }

@@ -1,15 +1,15 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Readers;
-import io.fencegate.app.config.SettingReader;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.assembly.config.Readers;
+import io.fencegate.assembly.config.SettingReader;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalRetention;
@@ -123,7 +123,7 @@ public final class RetainCommand implements Callable<Integer> {
         } catch (final UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "could not remove all old segments: dir=" + journal + " reason=" + Failures.describe(failed));
+                    "could not remove all old segments: dir=" + journal + " reason=" + FailureText.describe(failed));
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

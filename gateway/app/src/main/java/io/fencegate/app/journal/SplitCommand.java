@@ -1,20 +1,19 @@
 package io.fencegate.app.journal;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.init.NewFloor;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.Gateways;
-import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.init.NewFloor;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
@@ -103,7 +102,7 @@ public final class SplitCommand implements Callable<Integer> {
         }
         PartitionDirectories.requireOutsideOfUp(directory);
         final JournalConfig journal = new JournalConfig(
-                Gateways.journalOf(configuration, directory),
+                DataDirectory.journalOf(configuration, directory),
                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
                 configuration.get(Settings.JOURNAL_FREE_FLOOR),
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
@@ -144,7 +143,7 @@ public final class SplitCommand implements Callable<Integer> {
         } catch (final JournalForeignException refused) {
             throw SplitParent.refusal(refused.getMessage());
         } catch (final IOException | UncheckedIOException failed) {
-            throw SplitParent.refusal("cannot split: dir=" + directory + " reason=" + Failures.describe(failed)
+            throw SplitParent.refusal("cannot split: dir=" + directory + " reason=" + FailureText.describe(failed)
                     + "; nothing was lost: fix the cause and run this command again");
         } catch (final JournalCorruptException | CorruptFileException damaged) {
             throw new CommandException(

@@ -1,6 +1,6 @@
 package io.fencegate.app.lock;
 
-import io.fencegate.app.launch.Signals;
+import io.fencegate.assembly.process.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.fencegate.app.process;
 
-import io.fencegate.app.config.Setting;
+import io.fencegate.assembly.config.Setting;
 
 /**
  * A child process that runs a sequencer, media driver or gateway.

@@ -1,17 +1,17 @@
 package io.fencegate.app.proxy;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.ServerLog;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.ProcessHalt;
-import io.fencegate.app.launch.ProxyCountersFile;
-import io.fencegate.app.request.ClientSettings;
+import io.fencegate.assembly.config.ClientSettings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.ProxyCountersFile;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.ProcessHalt;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.login.Login;
 import io.fencegate.proxy.Proxy;
@@ -182,7 +182,7 @@ public final class ProxyServer {
         try {
             counters.write(values);
         } catch (final IOException | CommandException unwritable) {
-            warn("the proxy cannot publish its counters: " + Failures.reason(unwritable));
+            warn("the proxy cannot publish its counters: " + FailureText.reason(unwritable));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.fencegate.app.proxy;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.proxy.ProxyConfig;
 import java.net.InetSocketAddress;
 import java.time.Duration;

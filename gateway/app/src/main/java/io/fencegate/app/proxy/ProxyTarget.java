@@ -1,15 +1,15 @@
 package io.fencegate.app.proxy;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.DriverFiles;
-import io.fencegate.app.launch.Drivers;
-import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.driver.DriverFiles;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.process.Components;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

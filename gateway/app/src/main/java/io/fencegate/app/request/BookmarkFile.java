@@ -1,9 +1,9 @@
 package io.fencegate.app.request;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.AtomicFile;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.AtomicFile;
 import io.fencegate.client.LogReader;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.codecs.text.TextFiles;

@@ -1,6 +1,6 @@
 package io.fencegate.app.request;
 
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.Terminal;
 import picocli.CommandLine.Parameters;
 
 /** The optional prefix by which a command selects resources. */

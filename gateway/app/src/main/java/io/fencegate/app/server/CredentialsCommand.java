@@ -1,12 +1,12 @@
 package io.fencegate.app.server;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.Admissions;
-import io.fencegate.app.launch.PrivateFile;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.PrivateFile;
 import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.NamePrefix;

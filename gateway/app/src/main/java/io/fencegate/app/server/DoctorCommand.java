@@ -1,15 +1,15 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.cores.EventLoops;
-import io.fencegate.app.launch.Gateways;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.threads.EventLoops;
 import io.fencegate.tuning.Doctor;
 import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
@@ -59,7 +59,7 @@ public final class DoctorCommand implements Callable<Integer> {
         final List<Finding> findings = Doctor.run(
                 effectiveProfile(settings),
                 EventLoops.ofHost(settings).count(),
-                Gateways.journalOf(settings, options.directory(terminal)));
+                DataDirectory.journalOf(settings, options.directory(terminal)));
         boolean failed = false;
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;

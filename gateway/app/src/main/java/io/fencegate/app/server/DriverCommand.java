@@ -1,12 +1,12 @@
 package io.fencegate.app.server;
 
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.cores.Pinning;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.Drivers;
-import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.threads.Pinning;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.ConfigurationOptions;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.NodeChoice;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.init.Preparation;
-import io.fencegate.app.init.Site;
 import io.fencegate.app.request.Durations;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.init.Preparation;
+import io.fencegate.assembly.init.Site;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -1,15 +1,15 @@
 package io.fencegate.app.server;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.cores.Pinning;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.ServerEndpoints;
 import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.proxy.ProxyTarget;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.threads.Pinning;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

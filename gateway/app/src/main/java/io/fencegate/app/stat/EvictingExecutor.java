@@ -1,7 +1,7 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.ServerLog;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.SynchronousQueue;
@@ -51,7 +51,7 @@ final class EvictingExecutor extends ThreadPoolExecutor {
         thread.setDaemon(true);
         // The default handler would halt the server.
         thread.setUncaughtExceptionHandler((failed, failure) ->
-                ServerLog.writeLater(Level.WARN, "an HTTP request failed: " + Failures.describe(failure)));
+                ServerLog.writeLater(Level.WARN, "an HTTP request failed: " + FailureText.describe(failure)));
         return thread;
     }
 }

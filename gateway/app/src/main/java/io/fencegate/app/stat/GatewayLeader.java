@@ -1,6 +1,6 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.config.Configuration;
+import io.fencegate.assembly.config.Configuration;
 import io.fencegate.storage.line.LineState;
 import java.nio.file.Path;
 import java.util.OptionalInt;

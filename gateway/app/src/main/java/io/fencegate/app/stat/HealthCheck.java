@@ -1,6 +1,6 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.config.Configuration;
+import io.fencegate.assembly.config.Configuration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

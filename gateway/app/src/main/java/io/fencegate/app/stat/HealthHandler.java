@@ -2,7 +2,7 @@ package io.fencegate.app.stat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.fencegate.app.cli.CommandException;
+import io.fencegate.assembly.output.CommandException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;

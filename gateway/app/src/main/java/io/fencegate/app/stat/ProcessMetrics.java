@@ -1,12 +1,12 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.ServerLog;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.process.Components;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

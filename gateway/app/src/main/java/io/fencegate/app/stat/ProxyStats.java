@@ -1,9 +1,9 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.launch.ProxyCountersFile;
+import io.fencegate.assembly.driver.ProxyCountersFile;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ final class ProxyStats {
         } catch (final IOException unreadable) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot read the counters: " + Failures.reason(unreadable)
+                    "cannot read the counters: " + FailureText.reason(unreadable)
                             + "; run this as the user that runs the proxy");
         }
     }

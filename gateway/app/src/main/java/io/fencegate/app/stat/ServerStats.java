@@ -1,6 +1,6 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.cli.JsonObject;
+import io.fencegate.assembly.output.JsonObject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.GatewayDirectory;
-import io.fencegate.app.launch.Gateways;
-import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ final class StoredServers {
                 .mapToObj(id -> ServerHealth.gone("gateway", (name.isEmpty() ? "" : name + "/") + "node" + id))
                 .toList();
         final boolean hasJournal =
-                DataDirectory.hadJournal(directory) || Files.isDirectory(Gateways.journalOf(configuration, directory));
+                DataDirectory.hadJournal(directory) || Files.isDirectory(DataDirectory.journalOf(configuration, directory));
         return members.isEmpty() && hasJournal
                 ? List.of(ServerHealth.gone("gateway", name), ServerHealth.gone("driver", name))
                 : members;

@@ -1,14 +1,14 @@
 package io.fencegate.app.timeline;
 
 import io.fencegate.app.audit.TimeOptions;
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.journal.BackupChoice;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.Replay;
@@ -137,7 +137,7 @@ public final class TimelineCommand implements Callable<Integer> {
         } catch (final JournalForeignException invalid) {
             throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, Failures.reason(failed));
+            throw new CommandException(ExitCode.USAGE, FailureText.reason(failed));
         } catch (final JournalTrimmedException trimmed) {
             throw new CommandException(ExitCode.REFUSED, trimmed.getMessage() + "; run the command again");
         } catch (final JournalCorruptException corrupt) {
@@ -176,7 +176,7 @@ public final class TimelineCommand implements Callable<Integer> {
             }
         } catch (final IOException failed) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + Failures.reason(failed));
+                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + FailureText.reason(failed));
         }
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;

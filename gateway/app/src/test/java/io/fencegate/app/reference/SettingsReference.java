@@ -1,7 +1,7 @@
 package io.fencegate.app.reference;
 
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

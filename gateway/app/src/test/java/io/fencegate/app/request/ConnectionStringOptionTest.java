@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.capacity;
 
-import io.fencegate.app.cli.JsonObject;
+import io.fencegate.assembly.output.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

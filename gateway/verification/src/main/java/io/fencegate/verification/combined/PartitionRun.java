@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;

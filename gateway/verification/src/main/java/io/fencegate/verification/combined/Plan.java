@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.combined.model.PartitionModel;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;

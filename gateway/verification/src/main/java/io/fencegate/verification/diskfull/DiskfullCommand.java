@@ -1,10 +1,10 @@
 package io.fencegate.verification.diskfull;
 
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;

@@ -1,8 +1,8 @@
 package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
-import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.process.LineMessage;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.grant.SealKey;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.floods;
 
-import io.fencegate.app.cli.JsonObject;
+import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.core.grant.Verdict;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.WorkerProcess;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.Threading;
@@ -53,7 +53,7 @@ final class FloodedGateway implements AutoCloseable {
     /**
      * Gives the line a core whenever it wants one, and the hostile client one that nobody wants.
      *
-     * @throws io.fencegate.app.cli.CommandException USAGE if this user may not do that
+     * @throws io.fencegate.assembly.output.CommandException USAGE if this user may not do that
      */
     void lendCores() {
         Scheduling.runFirst(gateway.process().pid(), Threading.LINE);

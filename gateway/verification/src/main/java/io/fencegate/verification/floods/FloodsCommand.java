@@ -1,10 +1,10 @@
 package io.fencegate.verification.floods;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,10 +1,10 @@
 package io.fencegate.verification.harness;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;

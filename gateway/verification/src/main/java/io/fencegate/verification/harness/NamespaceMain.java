@@ -1,7 +1,7 @@
 package io.fencegate.verification.harness;
 
 import io.fencegate.app.RootCommand;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.Terminal;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

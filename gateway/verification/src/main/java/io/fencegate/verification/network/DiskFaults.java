@@ -1,6 +1,6 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.app.cli.ExitCode;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.network.client.Operation;
 import io.fencegate.verification.network.host.Disk;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.app.cli.CommandException;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.host.Deployment;

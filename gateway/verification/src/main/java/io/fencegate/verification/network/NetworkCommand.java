@@ -1,9 +1,9 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;

@@ -1,12 +1,12 @@
 package io.fencegate.verification.pods;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.pods;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.verification.harness.ResultLine;

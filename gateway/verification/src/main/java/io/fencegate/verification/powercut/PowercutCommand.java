@@ -1,11 +1,11 @@
 package io.fencegate.verification.powercut;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;

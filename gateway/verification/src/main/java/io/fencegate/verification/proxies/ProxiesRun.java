@@ -1,6 +1,6 @@
 package io.fencegate.verification.proxies;
 
-import io.fencegate.app.cli.Terminal;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.checker.Properties;

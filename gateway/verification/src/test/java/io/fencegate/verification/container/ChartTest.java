@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.EnvironmentSettings;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.EnvironmentSettings;
+import io.fencegate.assembly.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

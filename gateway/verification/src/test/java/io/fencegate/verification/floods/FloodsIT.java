@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;

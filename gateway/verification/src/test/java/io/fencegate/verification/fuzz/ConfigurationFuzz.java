@@ -1,10 +1,10 @@
 package io.fencegate.verification.fuzz;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.ConfigurationValidator;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.ConfigurationValidator;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.fencegate.verification.fuzz;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.login.CredentialBook;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -45,6 +45,7 @@ final class HouseRules {
             Map.entry(
                     "proxy",
                     Set.of("core.access", "core.grant", "core.lease.command", "core.login", "codecs", "transport", "client")),
+            Map.entry("assembly", Set.of("core", "codecs", "transport", "journal", "cluster", "sequencer", "storage", "replica", "client", "tuning")),
             Map.entry("testkit", Set.of("core", "codecs", "transport", "journal", "cluster", "sequencer", "storage", "client")),
             Map.entry(
                     "app",
@@ -58,7 +59,7 @@ final class HouseRules {
                             "replica",
                             "client",
                             "proxy",
-                            "tuning")),
+                            "tuning", "assembly")),
             Map.entry(
                     "benchmarks",
                     Set.of(
@@ -70,7 +71,7 @@ final class HouseRules {
                             "storage",
                             "replica",
                             "client",
-                            "tuning",
+                            "tuning", "assembly",
                             "app")),
             Map.entry(
                     "verification",
@@ -83,7 +84,7 @@ final class HouseRules {
                             "storage",
                             "replica",
                             "client",
-                            "tuning",
+                            "tuning", "assembly",
                             "app",
                             "shedlock",
                             "benchmarks"))));

@@ -3,9 +3,9 @@ package io.fencegate.verification.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.SharedClassData;
 import java.nio.file.Files;
 import java.nio.file.Path;

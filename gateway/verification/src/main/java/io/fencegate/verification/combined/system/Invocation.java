@@ -1,7 +1,7 @@
 package io.fencegate.verification.combined.system;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.output.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined.system;
 
-import io.fencegate.app.cli.ExitCode;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.List;

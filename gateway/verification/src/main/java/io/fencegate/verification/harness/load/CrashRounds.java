@@ -1,6 +1,6 @@
 package io.fencegate.verification.harness.load;
 
-import io.fencegate.app.cli.CommandException;
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.server.GatewayHost;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.harness.server;
 
-import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.output.CommandException;
 import java.util.function.Supplier;
 
 /** A server process that can be killed, stopped, paused and started again. Not thread-safe. */

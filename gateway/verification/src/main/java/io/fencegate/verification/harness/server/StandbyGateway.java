@@ -1,15 +1,15 @@
 package io.fencegate.verification.harness.server;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.Components;
-import io.fencegate.app.launch.Gateways;
-import io.fencegate.app.launch.ProcessHalt;
-import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.ShutdownSignal;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.ProcessHalt;
+import io.fencegate.assembly.process.ShutdownSignal;
+import io.fencegate.assembly.role.Gateways;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.journal.Floor;
 import io.fencegate.storage.Gateway;
 import java.io.BufferedReader;

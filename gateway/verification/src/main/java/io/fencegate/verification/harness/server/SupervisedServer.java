@@ -1,8 +1,8 @@
 package io.fencegate.verification.harness.server;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.Await;
 import java.io.IOException;
 import java.io.InputStream;

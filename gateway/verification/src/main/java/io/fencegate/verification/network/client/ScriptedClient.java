@@ -1,9 +1,9 @@
 package io.fencegate.verification.network.client;
 
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.RequestReader;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
@@ -135,7 +135,7 @@ public final class ScriptedClient implements WatchListener, AutoCloseable {
                             .execute(command);
             }
         } catch (final RuntimeException failed) {
-            print(report("failed").with("command", command.describe()).with("reason", Failures.describe(failed)));
+            print(report("failed").with("command", command.describe()).with("reason", FailureText.describe(failed)));
         }
     }
 
@@ -147,7 +147,7 @@ public final class ScriptedClient implements WatchListener, AutoCloseable {
                 work += lease.doWork();
             }
         } catch (final RuntimeException failed) {
-            final String failure = Failures.describe(failed);
+            final String failure = FailureText.describe(failed);
             if (!failure.equals(lastFailure)) {
                 lastFailure = failure;
                 print(report("threw").with("reason", failure));

@@ -2,9 +2,9 @@ package io.fencegate.verification.network.client;
 
 import static io.fencegate.verification.network.client.ScriptedClient.print;
 
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
 import io.fencegate.app.process.LineMessage;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.lease.Lease;
@@ -118,7 +118,7 @@ final class ScriptedLease implements LeaseListener, AutoCloseable {
             if (!isPulse()) {
                 recorder.add(recorder.end(acquireCall, EventKind.ACQUIRE_ENDED).word(Words.UNANSWERED));
             }
-            print(report("notGranted").with("reason", Failures.describe(failed)));
+            print(report("notGranted").with("reason", FailureText.describe(failed)));
             return 1;
         }
         if (!isPulse()) {
@@ -148,7 +148,7 @@ final class ScriptedLease implements LeaseListener, AutoCloseable {
             done.check();
             print(report("released"));
         } catch (final FencegateException failed) {
-            print(report("notReleased").with("reason", Failures.describe(failed)));
+            print(report("notReleased").with("reason", FailureText.describe(failed)));
         }
         return 1;
     }

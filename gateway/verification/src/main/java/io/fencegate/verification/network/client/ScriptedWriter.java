@@ -2,9 +2,9 @@ package io.fencegate.verification.network.client;
 
 import static io.fencegate.verification.network.client.ScriptedClient.print;
 
-import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Formats;
 import io.fencegate.app.process.LineMessage;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.Formats;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.WriteListener;
 import io.fencegate.client.session.writer.Opened;
@@ -130,7 +130,7 @@ final class ScriptedWriter implements WriteListener, AutoCloseable {
 
     @Override
     public void onStopped(final StopReason reason) {
-        print(reports.apply("stopped").with("reason", reason).with("cause", Failures.describe(writer.stopCause())));
+        print(reports.apply("stopped").with("reason", reason).with("cause", FailureText.describe(writer.stopCause())));
     }
 
     /** The history rejects an outcome that is not that of the oldest pending write. */

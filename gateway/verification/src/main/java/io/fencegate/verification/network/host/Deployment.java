@@ -1,8 +1,8 @@
 package io.fencegate.verification.network.host;
 
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.RaftStatus;

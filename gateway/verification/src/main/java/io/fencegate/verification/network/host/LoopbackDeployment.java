@@ -1,15 +1,15 @@
 package io.fencegate.verification.network.host;
 
-import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Setting;
-import io.fencegate.app.config.Settings;
-import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.DataDirectory;
-import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.SharedMemory;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Setting;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.harness.server.ServerCluster;

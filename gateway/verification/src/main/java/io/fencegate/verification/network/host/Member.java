@@ -1,7 +1,7 @@
 package io.fencegate.verification.network.host;
 
 import io.aeron.CncFileDescriptor;
-import io.fencegate.app.config.Settings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.io.File;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.network.log;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.PolledLog;

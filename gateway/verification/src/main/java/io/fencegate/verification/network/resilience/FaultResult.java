@@ -1,6 +1,6 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.cli.JsonObject;
+import io.fencegate.assembly.output.JsonObject;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.client.ClientProcess;
 import io.fencegate.verification.network.client.RemoteClient;

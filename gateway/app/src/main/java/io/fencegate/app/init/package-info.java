@@ -1,2 +1,0 @@
-/** Prepares a gateway's directory, and keeps the sequencer's registry of journals in step with it. */
-package io.fencegate.app.init;

@@ -1,0 +1,124 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.fencegate</groupId>
+        <artifactId>fencegate-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>fencegate-assembly</artifactId>
+    <name>Fencegate :: assembly</name>
+    <description>Starts and stops the servers, for the command line and the test kit</description>
+
+    <properties>
+        <no-api.phase>package</no-api.phase>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-codecs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-transport</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-journal</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-sequencer</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-storage</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-replica</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-tuning</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.agrona</groupId>
+            <artifactId>agrona</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-driver</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Imports flow one way: what this module may know of its neighbours. -->
+                        <id>import-rule</id>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <bannedDependencies>
+                                    <excludes>
+                                        <exclude>io.fencegate:*</exclude>
+                                        <exclude>info.picocli</exclude>
+                                    </excludes>
+                                    <includes>
+                                        <include>io.fencegate:fencegate-core</include>
+                                        <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-transport</include>
+                                        <include>io.fencegate:fencegate-journal</include>
+                                        <include>io.fencegate:fencegate-cluster</include>
+                                        <include>io.fencegate:fencegate-sequencer</include>
+                                        <include>io.fencegate:fencegate-storage</include>
+                                        <include>io.fencegate:fencegate-replica</include>
+                                        <include>io.fencegate:fencegate-client</include>
+                                        <include>io.fencegate:fencegate-tuning</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
+                                    </includes>
+                                </bannedDependencies>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+</project>

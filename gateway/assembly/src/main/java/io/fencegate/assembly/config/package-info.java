@@ -1,0 +1,2 @@
+/** Internal: the settings, and how they are read and validated. */
+package io.fencegate.assembly.config;

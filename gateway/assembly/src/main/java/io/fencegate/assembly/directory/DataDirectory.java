@@ -1,0 +1,212 @@
+package io.fencegate.assembly.directory;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.journal.BackupGuard;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The layout of a data directory, and the lock that lets each role run only once in it. The kernel releases the lock
+ * when the process ends for any reason.
+ * <pre>
+ *   DIR/up.lock                locked while `up` runs
+ *   DIR/driver.lock            locked while the media driver runs
+ *   DIR/proxy0.lock            locked while a proxy runs
+ *   DIR/endpoints.properties   the client settings; only while `up` runs
+ *   DIR/seal.key               created at the first start, readable only by its owner
+ *   DIR/sequencer/             the sequencer's logs and snapshots
+ *   DIR/buffers/               media driver files that do not fit in a small shared memory; only while running
+ *   DIR/journal/               the gateway's journal, which `audit` reads
+ *   DIR/gateway/               the members of a replicated gateway; see {@link GatewayDirectory}
+ *   DIR/journal.begun          exists once the gateway has had a journal, so that a missing one counts as lost
+ * </pre>
+ *
+ * <p>Not thread-safe.
+ */
+public final class DataDirectory implements AutoCloseable {
+    private static final String ENDPOINTS_NAME = "endpoints.properties";
+    private static final String JOURNAL_MARK = "journal.begun";
+
+    private final FileChannel channel;
+    private final FileLock lock;
+
+    private DataDirectory(final FileChannel channel, final FileLock lock) {
+        this.channel = channel;
+        this.lock = lock;
+    }
+
+    /**
+     * Locks a data directory for a role, creating the directory if needed. Closing the result releases the lock.
+     *
+     * @throws CommandException USAGE if another process holds the lock, or the directory is not writable
+     */
+    public static DataDirectory lock(final Path path, final String role) {
+        try {
+            final DataDirectory locked = tryLock(path, role);
+            if (locked == null) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "the directory is in use: dir=" + path + " role=" + role + " pid="
+                                + Files.readString(path.resolve(role + ".lock")).strip()
+                                + "; stop that process, or choose another directory with --dir");
+            }
+            return locked;
+        } catch (final IOException unusable) {
+            throw unusable(path, unusable);
+        }
+    }
+
+    /** Like {@link #lock}, but returns null if another process holds the lock. */
+    public static DataDirectory tryLock(final Path path, final String role) throws IOException {
+        requireNoBackup(path);
+        Files.createDirectories(path);
+        final FileChannel channel = FileChannel.open(
+                path.resolve(role + ".lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
+        final FileLock lock = tryLock(channel);
+        if (lock == null) {
+            channel.close();
+            return null;
+        }
+        channel.truncate(0);
+        channel.write(StandardCharsets.US_ASCII.encode(
+                Long.toString(ProcessHandle.current().pid())));
+        return new DataDirectory(channel, lock);
+    }
+
+    /** Returns the error for a data directory that cannot be written. */
+    public static CommandException unusable(final Path path, final IOException reason) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "cannot use the directory: dir=" + path + " reason="
+                        + reason.getClass().getSimpleName() + ": " + reason.getMessage()
+                        + "; choose another one with --dir");
+    }
+
+    /** Throws USAGE if a directory that is about to be written is a backup, or is inside a directory of backups. */
+    public static void requireNoBackup(final Path directory) {
+        try {
+            BackupGuard.requireOutside(directory);
+        } catch (final JournalForeignException backup) {
+            throw new CommandException(ExitCode.USAGE, backup.getMessage());
+        } catch (final UncheckedIOException unreadable) {
+            throw new CommandException(ExitCode.USAGE, FailureText.describe(unreadable));
+        }
+    }
+
+    /**
+     * Creates a journal's directory, unless it exists.
+     *
+     * @throws CommandException USAGE if it cannot be created
+     */
+    public static void createJournalDirectory(final Path journal) {
+        requireNoBackup(journal);
+        try {
+            new JournalDirectory(journal).make();
+        } catch (final IOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot create the directory: dir=" + journal + " reason=" + unusable);
+        }
+    }
+
+    /** Returns the path of a data directory's endpoints file. */
+    public static Path endpointsFile(final Path directory) {
+        return directory.resolve(ENDPOINTS_NAME);
+    }
+
+    /** Returns the default path of a data directory's journal. */
+    public static Path journal(final Path directory) {
+        return directory.resolve("journal");
+    }
+
+    /** Returns {@code journal.directory}, or else the data directory's journal. It may not exist. */
+    public static Path journalOf(final Configuration configuration, final Path directory) {
+        return configuration.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> journal(directory));
+    }
+
+    /** Returns whether {@link #markJournal} was ever called for this data directory. */
+    public static boolean hadJournal(final Path directory) {
+        return Files.exists(directory.resolve(JOURNAL_MARK));
+    }
+
+    /**
+     * Records that the gateway has a journal, wherever that is stored.
+     *
+     * @throws CommandException USAGE if the marker file cannot be created
+     */
+    public static void markJournal(final Path directory) {
+        mark(directory, JOURNAL_MARK);
+    }
+
+    /** Durably creates an empty file, unless it exists. */
+    static void mark(final Path directory, final String name) {
+        if (Files.exists(directory.resolve(name))) {
+            return;
+        }
+        try {
+            Files.createFile(directory.resolve(name));
+            JournalDirectory.sync(directory);
+        } catch (final IOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot use the directory: dir=" + directory + " reason=" + unusable);
+        }
+    }
+
+    /**
+     * Returns the journal directory inside a data directory, or else the given directory itself.
+     *
+     * @throws CommandException USAGE if there is no such directory
+     */
+    static Path findJournal(final Path directory) {
+        if (!Files.isDirectory(directory)) {
+            throw new CommandException(ExitCode.USAGE, "no such directory: dir=" + directory);
+        }
+        final Path inside = journal(directory);
+        return Files.isDirectory(inside) ? inside : directory;
+    }
+
+    /** Returns the path of the sequencer's directory. */
+    public static Path sequencer(final Path directory) {
+        return directory.resolve("sequencer");
+    }
+
+    /** Returns the default path of the seal key file. */
+    public static Path sealKey(final Path directory) {
+        return directory.resolve("seal.key");
+    }
+
+    /** Releases the lock. */
+    @Override
+    public void close() {
+        try {
+            lock.release();
+            channel.close();
+        } catch (final IOException late) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot release the directory lock: lock=" + lock + " reason=" + late.getMessage());
+        }
+    }
+
+    private static FileLock tryLock(final FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (final OverlappingFileLockException sameProcess) {
+            return null;
+        }
+    }
+}

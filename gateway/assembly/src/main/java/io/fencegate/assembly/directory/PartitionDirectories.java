@@ -1,0 +1,134 @@
+package io.fencegate.assembly.directory;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Where {@code up} keeps its partitions, and the check that their number stays the same.
+ *
+ * <pre>
+ *   DIR/partition0/          laid out like the data directory of one gateway
+ *   DIR/partitions-4.begun   the number of partitions
+ *   DIR/split.new/           an unfinished split; with the file `plan`, only that split can continue
+ * </pre>
+ */
+public final class PartitionDirectories {
+    private PartitionDirectories() {}
+
+    /** Returns a partition's data directory inside that of {@code up}. */
+    public static Path of(final Path directory, final int index) {
+        return directory.resolve("partition" + index);
+    }
+
+    /** Returns the data directory that holds a partition's directory; any other directory is returned as it is. */
+    public static Path outerOf(final Path directory) {
+        final Path outer = directory.getParent();
+        final int count = outer == null ? 0 : countOf(outer);
+        return IntStream.range(0, count).anyMatch(index -> of(outer, index).equals(directory)) ? outer : directory;
+    }
+
+    /** Returns the index of the partition that a directory is named for, whether or not it exists. */
+    public static OptionalInt indexOf(final Path directory) {
+        final Path outer = directory.getParent();
+        return IntStream.range(0, outer == null ? 0 : Partition.COUNT_MAX)
+                .filter(index -> of(outer, index).equals(directory))
+                .findFirst();
+    }
+
+    /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */
+    public static int countOf(final Path directory) {
+        return IntStream.rangeClosed(2, Partition.COUNT_MAX)
+                .filter(count -> Files.exists(directory.resolve(markOf(count))))
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Throws USAGE if a directory is partitioned, for commands that work on one gateway. */
+    public static void requireOneGateway(final Path directory) {
+        requireNoSplit(directory);
+        final int count = countOf(directory);
+        if (count > 0) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the directory holds " + count + " partitions: dir=" + directory + "; name one, such as "
+                            + of(directory, 0));
+        }
+    }
+
+    public static void requireCount(final Configuration configuration, final Path directory, final int count) {
+        requireNoSplit(directory);
+        final boolean hasOneGateway = DataDirectory.hadJournal(directory)
+                || Files.exists(DataDirectory.journalOf(configuration, directory))
+                || Files.exists(GatewayDirectory.member(directory, 0));
+        final int before = Math.max(countOf(directory), hasOneGateway ? 1 : 0);
+        if (before != 0 && before != count) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this directory was created with a different number of partitions: dir=" + directory
+                            + " partitions=" + before + " asked=" + count + "; use --partitions " + before
+                            + " or another --dir"
+                            + (count % before == 0
+                                    ? ", or first run: fencegate journal split --partitions " + count
+                                    : ""));
+        }
+    }
+
+    public static void mark(final Path directory, final int count) {
+        DataDirectory.mark(directory, markOf(count));
+    }
+
+    /** Returns the file that exists while a split has begun to retire the directory's journals. */
+    public static Path splitPlan(final Path directory) {
+        return directory.resolve("split.new").resolve("plan");
+    }
+
+    private static void requireNoSplit(final Path directory) {
+        if (Files.exists(splitPlan(directory))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a split is unfinished: dir=" + directory + "; run the same fencegate journal split again");
+        }
+    }
+
+    /** Throws USAGE if a directory is one of the partitions of {@code up}, which can only be split together. */
+    public static void requireOutsideOfUp(final Path directory) {
+        final Path outer = outerOf(directory);
+        final int count = countOf(outer);
+        if (!outer.equals(directory)
+                && !GatewayDirectory.holdsSeparateMember(directory)
+                && IntStream.range(0, count).allMatch(index -> Files.exists(of(outer, index)))) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this is one of " + count + " partitions in a data directory; name that: --dir " + outer);
+        }
+    }
+
+    /** Records that a child of a split has had a journal, and as many members as its parent. */
+    public static void markLike(final Path child, final Path parent) throws IOException {
+        DataDirectory.markJournal(child);
+        try (DirectoryStream<Path> marks = Files.newDirectoryStream(parent, "gateways-?.begun")) {
+            marks.forEach(mark -> DataDirectory.mark(child, mark.getFileName().toString()));
+        }
+    }
+
+    /** Records the number of partitions after a split. Can be repeated. */
+    public static void replaceMark(final Path directory, final int before, final int count) throws IOException {
+        DataDirectory.markJournal(directory);
+        mark(directory, count);
+        Files.deleteIfExists(directory.resolve(markOf(before)));
+        JournalDirectory.sync(directory);
+    }
+
+    private static String markOf(final int count) {
+        return "partitions-" + count + ".begun";
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: the layout of a data directory. */
+package io.fencegate.assembly.directory;

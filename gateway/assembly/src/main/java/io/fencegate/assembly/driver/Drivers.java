@@ -1,0 +1,131 @@
+package io.fencegate.assembly.driver;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.exceptions.ActiveDriverException;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.threads.DriverThreads;
+import io.fencegate.assembly.threads.PinnedThreads;
+import io.fencegate.assembly.threads.Processors;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.link.ClockStepGuard;
+import io.fencegate.cluster.driver.DriverHeartbeat;
+import io.fencegate.cluster.driver.ReservedPortBinder;
+import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.IoUtil;
+
+/**
+ * Launches media drivers for servers and client commands.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class Drivers {
+    private Drivers() {}
+
+    /**
+     * Returns the driver directory that belongs to a data directory; it may not exist. {@code aeron.dir} takes
+     * precedence over {@code memory.directory}.
+     */
+    public static Path directory(final Configuration configuration, final Path directory) {
+        final String configured = System.getProperty(CommonContext.AERON_DIR_PROP_NAME);
+        return configured != null
+                ? Path.of(configured).toAbsolutePath()
+                : SharedMemory.of(configuration).driver(directory);
+    }
+
+    /**
+     * Starts a data directory's only driver, with Aeron's own settings. Files left by a killed driver are removed.
+     *
+     * @throws CommandException USAGE if another driver is running there, or there is no space
+     * @throws ConfigurationException if a core is unavailable, or a spinning thread has none
+     */
+    public static MediaDriver launch(
+            final Configuration configuration, final Path directory, final Components components) {
+        final PinnedThreads threads = DriverThreads.of(configuration, Processors.ofMachine());
+        final boolean isOurs = System.getProperty(CommonContext.AERON_DIR_PROP_NAME) == null;
+        if (isOurs) {
+            components.add(DataDirectory.lock(directory, "driver"));
+        }
+        final Path aeronDirectory = directory(configuration, directory);
+        SharedMemory.require(List.of(aeronDirectory));
+        if (!isOurs) {
+            // No lock guards this directory, and Aeron refuses it until a killed driver's heartbeat has timed out.
+            DriverHeartbeat.advances(aeronDirectory, new MediaDriver.Context().driverTimeoutMs());
+        }
+        try {
+            final MediaDriver.Context context = ValidatingReceiveEndpoint.install(new MediaDriver.Context())
+                    .aeronDirectoryName(aeronDirectory.toString())
+                    .dirDeleteOnStart(isOurs)
+                    .dirDeleteOnShutdown(true)
+                    .warnIfDirectoryExists(false);
+            ClockStepGuard.install(context);
+            ReservedPortBinder.install(context);
+            final Optional<DriverGroup> group =
+                    configuration.get(Settings.DRIVER_GROUP).map(DriverGroup::new);
+            final Optional<DriverLogs.Overflow> overflow =
+                    isOurs ? SharedMemory.of(configuration).driverOverflow(directory) : Optional.empty();
+            final Optional<DriverLogs> logs = group.isPresent() || overflow.isPresent()
+                    ? Optional.of(DriverLogs.install(context, group, overflow))
+                    : Optional.empty();
+            final MediaDriver driver = components.add(
+                    MediaDriver.launch(DriverThreads.sleepUntilWoken(DriverThreads.pin(threads, context))));
+            SharedMemory.protect(aeronDirectory);
+            logs.ifPresent(DriverLogs::onLaunched);
+            DriverFiles.watchOwn(aeronDirectory, components);
+            return driver;
+        } catch (final ActiveDriverException active) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "another media driver is using the directory: aeronDirectory=" + aeronDirectory + "; stop it");
+        }
+    }
+
+    /**
+     * Starts an embedded driver for one command. Its directory is removed at exit, even after a signal.
+     *
+     * @throws CommandException USAGE if there is no space
+     */
+    public static MediaDriver launchEmbedded(final Configuration configuration) {
+        final MediaDriver.Context context = SharedMemory.of(configuration).command();
+        final Path aeronDirectory = Path.of(context.aeronDirectoryName());
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
+        return launchEmbedded(context);
+    }
+
+    /**
+     * Starts the embedded driver with which a server checks in. The server closes it, and a halt removes its directory.
+     *
+     * @throws CommandException USAGE if there is no space
+     */
+    public static MediaDriver launchForCheckIns(final Configuration configuration) {
+        return launchForCheckIns(SharedMemory.of(configuration));
+    }
+
+    /** Like {@link #launchForCheckIns(Configuration)} for {@code up}, which leaves small shared memory to its gateways. */
+    public static MediaDriver launchForCheckInsOfUp(final Configuration configuration, final Path directory) {
+        return launchForCheckIns(SharedMemory.of(configuration).besideNodes(directory));
+    }
+
+    private static MediaDriver launchForCheckIns(final SharedMemory memory) {
+        return launchEmbedded(memory.command()
+                .sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"))
+                .asyncExecutorThreadFactory(DriverThreads.named(Thread::new, "check-executor")));
+    }
+
+    private static MediaDriver launchEmbedded(final MediaDriver.Context context) {
+        final MediaDriver driver = EmbeddedDriver.launch(ValidatingReceiveEndpoint.install(context));
+        SharedMemory.protect(Path.of(context.aeronDirectoryName()));
+        return driver;
+    }
+}

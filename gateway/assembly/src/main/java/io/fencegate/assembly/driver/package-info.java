@@ -1,0 +1,2 @@
+/** Internal: media drivers and their shared memory. */
+package io.fencegate.assembly.driver;

@@ -1,0 +1,270 @@
+package io.fencegate.assembly.init;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.process.ProcessHalt;
+import io.fencegate.core.checkin.CheckInSession;
+import io.fencegate.core.checkin.CheckInSession.Phase;
+import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.checkin.Objection;
+import io.fencegate.core.checkin.Server;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Standing;
+import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.event.Level;
+
+/**
+ * Reports the progress of this process's gateways and members, and halts the process if one of them must not serve. They
+ * serve on while the sequencer does not respond.
+ *
+ * <p>It has a thread of its own, {@code gate-check-in}. The other methods run on the main thread.
+ */
+final class CheckInAgent {
+    private static final Duration CALL_WAIT = Duration.ofSeconds(3);
+    private static final long TICK_MS = 250;
+    private static final long RETRY_MS_MAX = 2000;
+    private static final long RETRY_AFTER_REFUSAL_MS = 30_000;
+    private static final long WARN_AFTER_MS = 15_000;
+    private static final long STOP_WAIT_MS = 2000;
+
+    /** Enough for a look, an inherited stamp, and a new one. */
+    private static final int REQUESTS_IN_A_ROW_MAX = 4;
+
+    private final List<Reporter> reporters = new ArrayList<>();
+    private final CountDownLatch firstRound = new CountDownLatch(1);
+    private final Thread thread = new Thread(this::run, "gate-check-in");
+    private final SequencerRegistry registry;
+    private volatile boolean isStopping;
+    private volatile boolean isReachable;
+    private long succeededMs = RegistryCheck.nowMs();
+    private long retryMs = TICK_MS;
+    private boolean hasWarned;
+
+    private record Reporter(
+            Site site, Server server, CheckInState first, CheckInSession session, LongSupplier position) {}
+
+    /** The agent closes the registry. */
+    CheckInAgent(final SequencerRegistry registry) {
+        this.registry = registry;
+        thread.setDaemon(true);
+    }
+
+    /** Adds a server, before {@link #start}. */
+    void add(
+            final Site site,
+            final Server server,
+            final CheckInState state,
+            final LongSupplier position,
+            final LongSupplier fenceHighest) {
+        final CheckInSession session =
+                new CheckInSession(server, state, new Directory(site, fenceHighest), new SecureRandom()::nextLong);
+        reporters.add(new Reporter(site, server, state, session, position));
+    }
+
+    /**
+     * Starts reporting.
+     *
+     * @param wait for the first reports; zero if the sequencer is known to be unavailable, and that was logged
+     */
+    void start(final Duration wait) {
+        if (reporters.isEmpty()) {
+            registry.close();
+            return;
+        }
+        hasWarned = wait.isZero();
+        isReachable = !hasWarned;
+        registry.moveToBackground();
+        thread.start();
+        try {
+            // After the wait the reports go on in the background.
+            firstRound.await(wait.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Sends the last reports, unless the sequencer is unavailable. The servers must have stopped. */
+    void stop() {
+        if (thread.getState() == Thread.State.NEW) {
+            registry.close();
+            return;
+        }
+        isStopping = true;
+        LockSupport.unpark(thread);
+        try {
+            if (isReachable) {
+                thread.join(STOP_WAIT_MS);
+            }
+            thread.interrupt();
+            thread.join(STOP_WAIT_MS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try (registry) {
+            while (!isStopping && !reporters.isEmpty()) {
+                final long pauseMs = tryRound(false);
+                firstRound.countDown();
+                pause(pauseMs);
+            }
+            if (isReachable) {
+                tryRound(true);
+            }
+        }
+    }
+
+    private void pause(final long pauseMs) {
+        for (long leftMs = pauseMs; leftMs > 0 && !isStopping; leftMs -= TICK_MS) {
+            registry.keepAlive();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MS));
+        }
+    }
+
+    /** Returns the pause before the next round. */
+    private long tryRound(final boolean isLast) {
+        try {
+            for (final Reporter reporter : List.copyOf(reporters)) {
+                if (!report(reporter, isLast)) {
+                    isReachable = true;
+                    return onFailure("the sequencer has check-ins from feature level 6, once all its nodes have run"
+                            + " this release together");
+                }
+            }
+            return TICK_MS;
+        } catch (final CommandException failed) {
+            isReachable = false;
+            final long pauseMs = onFailure(failed.getMessage());
+            return failed.exitCode() == ExitCode.NOT_REACHABLE ? pauseMs : RETRY_AFTER_REFUSAL_MS;
+        } catch (final RuntimeException failed) {
+            // As when the process was paused past its own media driver's timeout.
+            isReachable = false;
+            registry.close();
+            return onFailure(failed.toString());
+        }
+    }
+
+    /** Returns false if the sequencer has no check-ins. */
+    private boolean report(final Reporter reporter, final boolean isLast) {
+        final CheckInSession session = reporter.session();
+        for (int i = 0; i < REQUESTS_IN_A_ROW_MAX && session.phase() != Phase.REFUSED; i++) {
+            final long position = reporter.position().getAsLong();
+            final boolean isDue =
+                    isLast ? i == 0 || !session.hasReported(position) : session.isDue(RegistryCheck.nowMs(), position);
+            if (!isDue) {
+                break;
+            }
+            final Optional<Standing> standing = registry.checkIn(session.request(position, isLast), CALL_WAIT);
+            if (standing.isEmpty()) {
+                return false;
+            }
+            if (session.phase() != Phase.REPORTING
+                    && leavesOut(reporter, standing.get().known())) {
+                return true;
+            }
+            session.onResponse(standing.get(), RegistryCheck.nowMs());
+            if (session.phase() == Phase.REPORTING) {
+                onSuccess();
+            }
+        }
+        if (session.phase() == Phase.REFUSED && !isStopping) {
+            halt(reporter);
+        }
+        return true;
+    }
+
+    /** The directory remembers it, so that this gateway does not take the other one's place after a rebuild. */
+    private boolean leavesOut(final Reporter reporter, final JournalEntry known) {
+        final Site site = reporter.site();
+        if (!site.isIndependentOf(reporter.server().journal(), reporter.first(), known)) {
+            return false;
+        }
+        ServerLog.writeLater(
+                Level.WARN, RefusalText.unchecked("this gateway shares its sequencer and its names with another one"));
+        new Directory(site, () -> 0).trySave(CheckInState.initial(site.member()).with(Intent.INDEPENDENT));
+        reporters.remove(reporter);
+        return true;
+    }
+
+    private void onSuccess() {
+        isReachable = true;
+        succeededMs = RegistryCheck.nowMs();
+        retryMs = TICK_MS;
+        if (hasWarned) {
+            hasWarned = false;
+            ServerLog.writeLater(Level.INFO, "checked in with the sequencer");
+        }
+    }
+
+    private long onFailure(final String reason) {
+        if (!hasWarned && !isStopping && RegistryCheck.nowMs() - succeededMs >= WARN_AFTER_MS) {
+            hasWarned = true;
+            ServerLog.writeLater(Level.WARN, RefusalText.unchecked(reason));
+        }
+        retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
+        return retryMs;
+    }
+
+    /** The refusal is stored, so a member's next start marks it as rolled back, and reseeds. */
+    private static void halt(final Reporter reporter) {
+        final CheckInSession session = reporter.session();
+        if (reporter.site().isMember() && session.refusal().objection() == Objection.ROLLED_BACK) {
+            ProcessHalt.halt(
+                    ExitCode.LOST,
+                    "member " + reporter.server().member() + " has a directory that was rolled back; start it again,"
+                            + " and it copies its data from the others;",
+                    null);
+        }
+        final RegistryCheck.Finding finding =
+                new RegistryCheck.Finding(reporter.server(), session.refusal(), session.standing());
+        ProcessHalt.halt(
+                ExitCode.USAGE, RefusalText.of(reporter.site(), finding).getMessage(), null);
+    }
+
+    /** A server serves on a full disk, so a stamp that cannot be stored only leaves the older one in effect. */
+    private static final class Directory implements CheckInSession.Directory {
+        private final Site site;
+        private final LongSupplier fenceHighest;
+        private boolean hasWarned;
+
+        Directory(final Site site, final LongSupplier fenceHighest) {
+            this.site = site;
+            this.fenceHighest = fenceHighest;
+        }
+
+        @Override
+        public boolean trySave(final CheckInState state) {
+            try {
+                site.checkIns().update(ignored -> state);
+                hasWarned = false;
+                return true;
+            } catch (final UncheckedIOException unwritable) {
+                if (!hasWarned) {
+                    ServerLog.writeLater(
+                            Level.WARN,
+                            "a rollback to this point will not be detected: " + unwritable.getMessage() + " reason="
+                                    + unwritable.getCause());
+                }
+                hasWarned = true;
+                return false;
+            }
+        }
+
+        @Override
+        public long fenceHighest() {
+            return fenceHighest.getAsLong();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.fencegate.assembly.init;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.lease.command.CheckInMac;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reaches the registry through a connected client, whose timeout applies instead of {@code wait}. Other failures than a
+ * refused check-in are thrown as the client's exceptions.
+ *
+ * <p>Not thread-safe.
+ */
+final class ClientRegistry implements Registry {
+    private static final Duration TTL = Duration.ofSeconds(1);
+    private static final Duration LEASE_WAIT = Duration.ofSeconds(5);
+
+    private final FencegateClient client;
+    private final Optional<SealKeyFile> keys;
+    private final String lease;
+    private Sealer sealer = Sealer.none();
+
+    /** {@code lease} is the name that {@link #acquireToken} acquires. */
+    ClientRegistry(final FencegateClient client, final Optional<SealKeyFile> keys, final String lease) {
+        this.client = client;
+        this.keys = keys;
+        this.lease = lease;
+    }
+
+    @Override
+    public RegistryPage change(final JournalChange change, final Duration wait) {
+        return client.journals().change(change);
+    }
+
+    @Override
+    public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
+        try {
+            return Optional.of(request.needsAuthentication() ? sendSigned(request) : send(request));
+        } catch (final LeaseRefusedException refused) {
+            if (refused.verdict() == LeaseVerdict.MALFORMED) {
+                return Optional.empty();
+            }
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    refused.verdict() + ": the sequencer does not accept this server's reports; "
+                            + (refused.verdict() == LeaseVerdict.BAD_SEAL
+                                    ? "set seal.key.file to the sequencer's key"
+                                    : "set a seal key, or set client.credentials.file to a login with the right operate"));
+        }
+    }
+
+    @Override
+    public long acquireToken(final Duration wait) {
+        final Grant grant = client.acquire(lease, TTL, LEASE_WAIT).grant();
+        client.offerRelease(grant);
+        return grant.token();
+    }
+
+    /** During a rotation the sequencer may lack some keys of the file, so this looks for one that it accepts. */
+    private Standing sendSigned(final CheckIn request) {
+        LeaseRefusedException refusal = null;
+        if (sealer.hasKey() || keys.isEmpty()) {
+            try {
+                return send(request);
+            } catch (final LeaseRefusedException refused) {
+                refusal = requireBadSeal(refused);
+            }
+        }
+        for (final SealKey key : keys.map(SealKeyFile::live).orElse(List.of())) {
+            sealer = Sealer.of(key);
+            try {
+                return send(request);
+            } catch (final LeaseRefusedException refused) {
+                refusal = requireBadSeal(refused);
+            }
+        }
+        throw refusal;
+    }
+
+    private Standing send(final CheckIn request) {
+        return client.journals().checkIn(request, CheckInMac.of(sealer, request));
+    }
+
+    private static LeaseRefusedException requireBadSeal(final LeaseRefusedException refused) {
+        if (refused.verdict() != LeaseVerdict.BAD_SEAL) {
+            throw refused;
+        }
+        return refused;
+    }
+}

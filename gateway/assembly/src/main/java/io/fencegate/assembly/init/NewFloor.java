@@ -1,0 +1,187 @@
+package io.fencegate.assembly.init;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.StoppedSequencer;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.core.checkin.CheckInSession;
+import io.fencegate.core.checkin.TokenFloors;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.core.registry.Standing;
+import io.fencegate.journal.Floor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Gets a token floor for a journal that may lack fences: a token above all that were issued. If the sequencer has lost
+ * its state too, the floor is several term steps above the highest token that survives.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class NewFloor {
+    /** Ends the error of a command that needs a floor, if {@link #ofJournals} has none. */
+    public static final String NO_SEQUENCER =
+            "; set client.sequencer.endpoints to get a token floor from the sequencer,"
+                    + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
+
+    private static final String ESTIMATE = "warning: no sequencer has a record of this journal's newest tokens, so its"
+            + " floor is an estimate. If the sequencer was rebuilt or rolled back more than three times since the"
+            + " journal's last token, use a new seal key, so that no earlier ticket is accepted";
+
+    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final int LEVEL_TRIES_MAX = 8;
+    private static final long LEVEL_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Within this time, a gateway that reaches the sequencer finds out that it was replaced. */
+    private static final long NOTICE_MS = CheckInSession.IDLE_INTERVAL_MS + CheckInSession.REPORT_INTERVAL_MS;
+
+    private NewFloor() {}
+
+    /**
+     * Gets a floor for a backup's journal through a connected client.
+     *
+     * @param lease the name to acquire if the sequencer has no check-ins
+     */
+    public static Floor ofBackup(
+            final FencegateClient client,
+            final SealKeyFile keys,
+            final String lease,
+            final Path journal,
+            final Terminal terminal) {
+        final Registry registry = new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
+        final StoredJournal stored = StoredJournal.in(journal);
+        return fetch(registry, WAIT, stored.partition(), List.of(stored), terminal::printNotice);
+    }
+
+    /** Returns a floor for a backup's journal whose sequencer was lost with it. */
+    public static Floor withoutSequencer(final Path journal, final Terminal terminal) {
+        final StoredJournal stored = StoredJournal.in(journal);
+        terminal.printNotice(ESTIMATE);
+        return above(0, TokenFloors.estimateAbove(Math.max(stored.tokenIssued(), stored.storedFloor())));
+    }
+
+    /**
+     * Gets one floor for stopped journals from the configured sequencer, or from that of a stopped {@code up}.
+     *
+     * @param directory the data directory, whose lock for {@code up} must be free
+     * @return empty if there is no sequencer
+     * @throws CommandException if the sequencer does not respond, or refuses
+     */
+    public static Optional<Floor> ofJournals(
+            final Configuration configuration,
+            final Path directory,
+            final List<Path> journals,
+            final Terminal terminal) {
+        final Path outer = PartitionDirectories.outerOf(directory);
+        final boolean isLocal = StoppedSequencer.isIn(configuration, outer);
+        if (!isLocal && SequencerRegistry.endpointsOf(configuration).isEmpty()) {
+            return Optional.empty();
+        }
+        final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration)
+                .or(() -> Optional.of(new SealKeyFile(DataDirectory.sealKey(outer)))
+                        .filter(SealKeyFile::exists));
+        final List<StoredJournal> stored =
+                journals.stream().map(StoredJournal::in).toList();
+        try (Components components = new Components(() -> false);
+                SequencerRegistry registry = new SequencerRegistry(
+                        isLocal ? StoppedSequencer.launch(configuration, outer, terminal, components) : configuration,
+                        keys,
+                        terminal)) {
+            final Floor floor = fetch(registry, WAIT, stored.get(0).partition(), stored, terminal::printNotice);
+            terminal.printNotice("took a new token floor from the sequencer: floor=" + Formats.token(floor.token()));
+            return Optional.of(floor);
+        }
+    }
+
+    /** {@code survivors} are the partition's journals on this host, which may be missing. */
+    static Floor fetch(
+            final Registry registry,
+            final Duration wait,
+            final Partition partition,
+            final List<StoredJournal> survivors,
+            final Consumer<String> notices) {
+        final long surviving =
+                survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0);
+        final long stored =
+                survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0);
+        final JournalEntry entry = new JournalEntry(partition, 0, 0, 0, "");
+        final Optional<Standing> standing = look(registry, entry, wait);
+        if (standing.isEmpty()) {
+            final long token = registry.acquireToken(wait);
+            final long highest = Math.max(surviving, stored);
+            return above(token, token > surviving ? highest : TokenFloors.estimateAbove(highest));
+        }
+        if (standing.get().known() != null
+                && !standing.get().progress().hasReports()
+                && survivors.stream().anyMatch(StoredJournal::needsHigherFloor)) {
+            // A replacement is unfinished, and the gateway that it has replaced may still be raising fences.
+            pause(NOTICE_MS);
+        }
+        if (TokenFloors.mayHaveLostTokens(standing.get(), surviving)) {
+            notices.accept(ESTIMATE);
+        }
+        final long below = TokenFloors.below(standing.get(), surviving, stored);
+        return above(issue(registry, entry, below < standing.get().token() ? 0 : below, wait), below);
+    }
+
+    /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
+    static Optional<Standing> look(final Registry registry, final JournalEntry entry, final Duration wait) {
+        for (int tries = 1; ; tries++) {
+            final Optional<Standing> standing = registry.checkIn(CheckIn.look(entry), wait);
+            if (standing.isPresent() || tries == LEVEL_TRIES_MAX) {
+                return standing;
+            }
+            LockSupport.parkNanos(LEVEL_PAUSE_NS);
+        }
+    }
+
+    static void pause(final long ms) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    /** If this host may not raise the sequencer's tokens, the gateway's first report or a client's healing does. */
+    private static long issue(
+            final Registry registry, final JournalEntry entry, final long raise, final Duration wait) {
+        try {
+            return registry.checkIn(CheckIn.floor(entry, raise), wait)
+                    .map(Standing::token)
+                    .orElse(0L);
+        } catch (final CommandException failed) {
+            if (raise == 0 || failed.exitCode() != ExitCode.REFUSED) {
+                throw failed;
+            }
+            return 0;
+        }
+    }
+
+    private static Floor above(final long token, final long below) {
+        if (token > below) {
+            return new Floor(token);
+        }
+        if (below >= TokenFloors.UNREACHABLE - 2) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no token floor is left for this journal; the copy of a restore drill cannot be made to serve,"
+                            + " so restore it again without --drill");
+        }
+        // The number after a term's last token has the serial 0, and is no token.
+        return new Floor(below + 2);
+    }
+}

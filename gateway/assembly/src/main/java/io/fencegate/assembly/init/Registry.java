@@ -1,0 +1,23 @@
+package io.fencegate.assembly.init;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The sequencer's registry of journals. Each call sends its request until it gets a response. It throws a
+ * {@link CommandException}: NOT_REACHABLE if there is none within {@code wait}, and REFUSED if it is not allowed.
+ */
+interface Registry {
+    RegistryPage change(JournalChange change, Duration wait);
+
+    /** Returns empty if the sequencer's feature level has no check-ins. */
+    Optional<Standing> checkIn(CheckIn request, Duration wait);
+
+    /** Returns a token that is above all that the sequencer has issued, at any feature level. */
+    long acquireToken(Duration wait);
+}

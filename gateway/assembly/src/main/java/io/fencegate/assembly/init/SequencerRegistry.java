@@ -1,0 +1,263 @@
+package io.fencegate.assembly.init;
+
+import io.aeron.ChannelUri;
+import io.aeron.CncFileDescriptor;
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.fencegate.assembly.config.ClientSettings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Progress;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.core.registry.CheckIn;
+import io.fencegate.core.registry.JournalChange;
+import io.fencegate.core.registry.RegistryPage;
+import io.fencegate.core.registry.Standing;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+
+/**
+ * Reaches the registry with a gateway's configuration. It has a media driver of its own, so that it adds no work to the
+ * gateway's, and stays connected between calls.
+ *
+ * <p>One thread at a time.
+ */
+final class SequencerRegistry implements Registry, AutoCloseable {
+    /** The name whose lease gives a token floor if the sequencer has no check-ins. */
+    static final String FLOOR_LEASE = "fencegate.restore";
+
+    /** Each attempt resolves the hosts again, which may not have existed at the previous one. */
+    private static final long ATTEMPT_MS = 10_000;
+
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** The media driver and the sequencer drop a client after 10 s without a poll. */
+    private static final long UNPOLLED_NS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    private static final String ORIGIN = "init";
+
+    private final Configuration configuration;
+    private final Optional<SealKeyFile> keys;
+    private final Function<Configuration, MediaDriver> drivers;
+    private final Terminal terminal;
+    private final String endpoints;
+    private MediaDriver driver;
+    private FencegateClient client;
+    private ClientRegistry connected;
+    private long polledNs;
+    private boolean isInBackground;
+    private boolean usesFreePort;
+    private boolean holdsFixedPort;
+
+    /** Creates the registry of a command. */
+    SequencerRegistry(final Configuration configuration, final Optional<SealKeyFile> keys, final Terminal terminal) {
+        this(configuration, keys, Drivers::launchEmbedded, terminal);
+    }
+
+    SequencerRegistry(
+            final Configuration configuration,
+            final Optional<SealKeyFile> keys,
+            final Function<Configuration, MediaDriver> drivers,
+            final Terminal terminal) {
+        this.drivers = drivers;
+        this.configuration = configuration;
+        this.keys = keys;
+        this.terminal = terminal;
+        endpoints = endpointsOf(configuration);
+    }
+
+    /** Returns the sequencer's nodes as a client lists them; empty if there are none, or tokens are external. */
+    static String endpointsOf(final Configuration configuration) {
+        if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            return "";
+        }
+        return ClientSettings.withMembersAsEndpoints(configuration).get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+    }
+
+    /**
+     * Makes later calls print no progress. A fixed port in {@code client.sequencer.egress} may be meant for this host's
+     * commands or proxy, so they take it only while a free port gets no response, and only for the call.
+     */
+    void moveToBackground() {
+        isInBackground = true;
+        usesFreePort = true;
+        if (holdsFixedPort) {
+            disconnect();
+        }
+    }
+
+    @Override
+    public RegistryPage change(final JournalChange change, final Duration wait) {
+        return call(registry -> registry.change(change, wait), wait);
+    }
+
+    @Override
+    public Optional<Standing> checkIn(final CheckIn request, final Duration wait) {
+        return call(registry -> registry.checkIn(request, wait), wait);
+    }
+
+    @Override
+    public long acquireToken(final Duration wait) {
+        return call(registry -> registry.acquireToken(wait), wait);
+    }
+
+    /** Keeps the session alive. Call it several times a second between requests. */
+    void keepAlive() {
+        if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {
+            disconnect();
+        }
+        try {
+            if (client != null) {
+                client.poll();
+                polledNs = System.nanoTime();
+            }
+        } catch (final RuntimeException failed) {
+            // The next call connects again, and reports it if that fails too.
+            disconnect();
+        }
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+        CloseHelper.quietClose(driver);
+        driver = null;
+    }
+
+    private <T> T call(final Function<ClientRegistry, T> request, final Duration wait) {
+        try (Progress progress =
+                isInBackground ? null : Progress.start(terminal, "waiting for the sequencer: endpoints=" + endpoints)) {
+            launchDriver();
+            final long deadlineNs = System.nanoTime() + wait.toNanos();
+            boolean isTooOld = false;
+            do {
+                try {
+                    return request.apply(connect(deadlineNs));
+                } catch (final LeaseRefusedException refused) {
+                    requireTooOld(refused);
+                    if (!isTooOld && progress != null) {
+                        progress.beginPhase("waiting for the sequencer to reach feature level 4");
+                    }
+                    isTooOld = true;
+                } catch (final LoginRefusedException refused) {
+                    disconnect();
+                    requireBusy(refused);
+                } catch (final NotReachableException silent) {
+                    onSilence(progress);
+                } catch (final FencegateException failed) {
+                    disconnect();
+                    throw new CommandException(ExitCode.REFUSED, failed.getMessage());
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+            } while (deadlineNs - System.nanoTime() > PAUSE_NS
+                    && !Thread.currentThread().isInterrupted());
+            throw timedOut(wait, isTooOld);
+        }
+    }
+
+    private void onSilence(final Progress progress) {
+        usesFreePort = isInBackground && (client != null ? usesFreePort : !usesFreePort);
+        disconnect();
+        if (progress != null) {
+            progress.update("still waiting for the sequencer: endpoints=" + endpoints);
+        }
+    }
+
+    /** A driver whose shared memory was deleted accepts no new client. */
+    private void launchDriver() {
+        if (driver != null && Files.notExists(Path.of(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE))) {
+            close();
+        }
+        if (driver == null) {
+            driver = drivers.apply(configuration);
+        }
+    }
+
+    private ClientRegistry connect(final long deadlineNs) {
+        if (System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {
+            disconnect();
+        }
+        if (client == null) {
+            client = FencegateClient.connect(config(deadlineNs));
+            connected = new ClientRegistry(client, keys, FLOOR_LEASE);
+        }
+        polledNs = System.nanoTime();
+        return connected;
+    }
+
+    private void disconnect() {
+        CloseHelper.quietClose(client);
+        client = null;
+        holdsFixedPort = false;
+    }
+
+    private ClientConfig config(final long deadlineNs) {
+        final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
+        final Configuration settings = configuration.with(
+                Map.of(
+                        Settings.CLIENT_SEQUENCER_ENDPOINTS,
+                        endpoints,
+                        Settings.CLIENT_IDLE,
+                        "sleep",
+                        Settings.CLIENT_TIMEOUT,
+                        Math.max(100, Math.min(leftMs, ATTEMPT_MS)) + "ms"),
+                ORIGIN);
+        final ClientConfig config = ClientSettings.of(settings, driver.aeronDirectoryName())
+                .withLogin(ClientSettings.login(configuration))
+                .withGateway(null);
+        final ChannelUri egress = ChannelUri.parse(config.egressChannel());
+        final String address = egress.get(CommonContext.ENDPOINT_PARAM_NAME, ":0");
+        holdsFixedPort = !address.endsWith(":0") && !usesFreePort;
+        if (holdsFixedPort || address.endsWith(":0")) {
+            return config;
+        }
+        egress.put(CommonContext.ENDPOINT_PARAM_NAME, address.replaceFirst(":\\d+$", ":0"));
+        return config.withSequencer(endpoints, egress.toString());
+    }
+
+    private static void requireTooOld(final LeaseRefusedException refused) {
+        if (refused.verdict() != LeaseVerdict.MALFORMED) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    refused.verdict() + ": the sequencer does not let this principal register a journal; set"
+                            + " client.credentials.file to a login with the right operate");
+        }
+    }
+
+    private static void requireBusy(final LoginRefusedException refused) {
+        if (refused.refusal() != LoginRefusal.SESSION_LIMIT) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    refused.refusal() + ": the sequencer refused the login; check client.credentials.file");
+        }
+    }
+
+    private CommandException timedOut(final Duration wait, final boolean isTooOld) {
+        return new CommandException(
+                ExitCode.NOT_REACHABLE,
+                isTooOld
+                        ? "the sequencer has no registry of journals: endpoints=" + endpoints
+                                + "; it has one from feature level 4, once all its nodes have run this release together"
+                        : "no response from the sequencer: endpoints=" + endpoints + " waitMs=" + wait.toMillis()
+                                + "; check that a majority of its nodes run and can reach this host");
+    }
+}

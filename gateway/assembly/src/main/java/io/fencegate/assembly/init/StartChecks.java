@@ -1,0 +1,195 @@
+package io.fencegate.assembly.init;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.role.ServerChecks;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.core.checkin.CheckInRules;
+import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.checkin.Refusal;
+import io.fencegate.core.checkin.Server;
+import io.fencegate.journal.Floor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Checks the gateways and members of one process before they start, and has their progress reported until it is closed.
+ * Close it after them, and before a sequencer in the same process.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class StartChecks implements ServerChecks, AutoCloseable {
+    private static final Duration WAIT_OF_UP = Duration.ofSeconds(10);
+
+    private final SequencerRegistry registry;
+    private final CheckInAgent agent;
+    private final Terminal terminal;
+    private final Duration wait;
+    private final Site.Starter starter;
+    private final String endpoints;
+    private final boolean isExternal;
+    private final boolean replaces;
+    private Floor floorStarted = Floor.UNTOLD;
+    private boolean isCreating;
+    private boolean hasFailed;
+
+    private StartChecks(
+            final Configuration configuration,
+            final Optional<SealKeyFile> keys,
+            final Function<Configuration, MediaDriver> drivers,
+            final Site.Starter starter,
+            final Duration wait,
+            final boolean replaces,
+            final Terminal terminal) {
+        this.starter = starter;
+        this.wait = wait;
+        this.replaces = replaces;
+        this.terminal = terminal;
+        isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+        endpoints = SequencerRegistry.endpointsOf(configuration);
+        registry = new SequencerRegistry(configuration, keys, drivers, terminal);
+        agent = new CheckInAgent(registry);
+    }
+
+    /** Returns the checks of {@code fencegate gateway}, which waits up to {@code wait} for the sequencer. */
+    public static StartChecks ofGateway(
+            final Configuration configuration, final Duration wait, final Terminal terminal) {
+        return new StartChecks(
+                configuration,
+                SealKeyFile.configured(configuration),
+                Drivers::launchForCheckIns,
+                Site.Starter.GATEWAY,
+                wait,
+                false,
+                terminal);
+    }
+
+    /**
+     * Returns the checks of {@code fencegate up}, which also does the work of {@code init}.
+     *
+     * @param directory its data directory
+     * @param ingress the endpoints of its own sequencer; empty if tokens are external
+     * @param replaces whether a gateway that would be refused starts with a new floor instead
+     */
+    public static StartChecks ofUp(
+            final Configuration configuration,
+            final Path directory,
+            final String ingress,
+            final Optional<SealKeyFile> keys,
+            final boolean replaces,
+            final Terminal terminal) {
+        final boolean lacksLogin =
+                configuration.get(Settings.SEQUENCER_CREDENTIALS_FILE).isPresent()
+                        && configuration.get(Settings.CLIENT_CREDENTIALS_FILE).isEmpty();
+        return new StartChecks(
+                withSequencer(configuration, lacksLogin ? "" : ingress),
+                keys,
+                settings -> Drivers.launchForCheckInsOfUp(settings, directory),
+                Site.Starter.UP,
+                WAIT_OF_UP,
+                replaces,
+                terminal);
+    }
+
+    @Override
+    public Floor beforeStart(
+            final Configuration configuration, final Path directory, final List<Integer> members, final Floor floor) {
+        final List<Site> sites = members.isEmpty()
+                ? List.of(siteOf(configuration, directory, OptionalInt.empty()))
+                : members.stream()
+                        .map(id -> siteOf(configuration, directory, OptionalInt.of(id)))
+                        .toList();
+        isCreating = !sites.get(0).isMember() && !sites.get(0).stored().exists();
+        final GatewayStart start = new GatewayStart(sites, registry, wait, terminal::printNotice);
+        try {
+            floorStarted = Preparation.explained(sites.get(0), () -> start.check(floor, replaces));
+        } catch (final CommandException refused) {
+            throw atStart(refused);
+        }
+        hasFailed |= start.hasFailed();
+        return floorStarted;
+    }
+
+    @Override
+    public void onStarted(
+            final Configuration configuration,
+            final Path directory,
+            final OptionalInt member,
+            final LongSupplier position,
+            final LongSupplier fenceHighest) {
+        final Site site = siteOf(configuration, directory, member);
+        if (site.isMember()) {
+            Preparation.explained(site, () -> {
+                new MemberFiles(site).requireFloor(floorStarted);
+                return site;
+            });
+        }
+        final Optional<Server> server = site.server(floorStarted);
+        if (server.isEmpty() || site.isReadable() && site.stored().isDrill()) {
+            return;
+        }
+        if (isCreating) {
+            new RegistryCheck(site, registry, wait, terminal::printNotice).rememberCreated();
+        }
+        final CheckInState stored = site.checkIns().read();
+        final Refusal refusal = stored.refusalAt(
+                CheckInRules.entryOf(server.get(), stored, null).floor());
+        if (refusal != null && !site.isMember()) {
+            // The journal could not be checked before the start, which has rebuilt its checkpoint.
+            throw atStart(RefusalText.of(site, new RegistryCheck.Finding(server.get(), refusal, null)));
+        }
+        if (endpoints.isEmpty()) {
+            return;
+        }
+        final boolean actsAsInit = starter == Site.Starter.UP && stored.intent() == Intent.NONE;
+        agent.add(site, server.get(), actsAsInit ? stored.with(Intent.REPLACE) : stored, position, fenceHighest);
+    }
+
+    /** Starts the reports of the servers that have started, and waits for the first ones if the sequencer responds. */
+    public void startReports() {
+        if (endpoints.isEmpty() && !isExternal) {
+            terminal.printNotice(RefusalText.unchecked(
+                    starter == Site.Starter.UP
+                            ? "the sequencer requires a login; set client.credentials.file"
+                            : "no sequencer is configured; set client.sequencer.endpoints"));
+        }
+        agent.start(hasFailed ? Duration.ZERO : wait);
+    }
+
+    @Override
+    public void close() {
+        agent.stop();
+    }
+
+    /** A server has no exit code 1, and its supervisor does not restart it after 2. */
+    private static CommandException atStart(final CommandException failure) {
+        return failure.exitCode() == ExitCode.REFUSED
+                ? new CommandException(ExitCode.USAGE, failure.getMessage(), failure.details())
+                : failure;
+    }
+
+    private Site siteOf(final Configuration configuration, final Path directory, final OptionalInt member) {
+        return new Site(
+                starter == Site.Starter.UP ? withSequencer(configuration, endpoints) : configuration,
+                directory,
+                member,
+                starter);
+    }
+
+    private static Configuration withSequencer(final Configuration configuration, final String endpoints) {
+        return configuration.with(
+                Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.SEQUENCER_MEMBERS, ""), "up");
+    }
+}

@@ -1,0 +1,154 @@
+package io.fencegate.assembly.init;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Formats;
+import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.checkin.Objection;
+import io.fencegate.core.checkin.Refusal;
+import io.fencegate.core.checkin.TokenFloors;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalExtent;
+import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.backup.FileCopy;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.storage.PartitionFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * What a stopped journal's files say about tokens. The journal may be missing. Methods throw the journal's exceptions if
+ * it is damaged or cannot be read.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class StoredJournal {
+    private final Path journal;
+    private final Path home;
+    private final int member;
+    private JournalExtent extent;
+
+    /** {@code home} has the files of partition and check-ins: the journal's directory, or a member's. */
+    StoredJournal(final Path journal, final Path home, final int member) {
+        this.journal = journal;
+        this.home = home;
+        this.member = member;
+    }
+
+    /** Returns the journal in a directory, which may be a single gateway's, a member's or a backup's. */
+    public static StoredJournal in(final Path journal) {
+        final Path parent = journal.toAbsolutePath().normalize().getParent();
+        final String name = parent == null ? "" : String.valueOf(parent.getFileName());
+        return name.matches("node[0-4]") && Files.notExists(journal.resolve(CheckInFile.NAME))
+                ? new StoredJournal(journal, parent, name.charAt(name.length() - 1) - '0')
+                : new StoredJournal(journal, journal, 0);
+    }
+
+    /**
+     * Refuses a floor for an import or split, if the journal may lack fences and has one above it.
+     *
+     * @throws CommandException USAGE if it is too low
+     */
+    public void requireNew(final Floor floor) {
+        final JournalRole role = JournalRole.of(journal);
+        if (role.clusterId().isPresent() || role.equals(JournalRole.SINGLE) && JournalIdentity.isCopy(journal)) {
+            requireBelow(floor, "leave out --floor to get one from the sequencer");
+        }
+    }
+
+    /** Throws USAGE if the journal's own fences prove that a floor is no new token. Floor 0 makes no such claim. */
+    void requireBelow(final Floor floor, final String remedy) {
+        if (floor.token() > 0 && floor.token() < extent().fenceHighest()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the token floor is too low: the journal already has a higher fence, and may have lost others:"
+                            + " floor=" + Formats.token(floor.token()) + " fence="
+                            + Formats.token(extent().fenceHighest()) + "; " + remedy);
+        }
+    }
+
+    /**
+     * Gives a journal that was imported or split from this one its record of check-ins, so that it is not taken for a
+     * rollback, and a refusal still applies to it.
+     *
+     * @param target the new journal's directory, or its member's
+     * @param isIntact whether the operator declares that no fence is missing
+     */
+    public void handOver(final Path target, final boolean isIntact) {
+        if (Files.notExists(checkIns().path()) && !isIntact) {
+            return;
+        }
+        final CheckInState own = checkIns().read();
+        final Refusal refusal = own.refusal();
+        // A split is the remedy for an overlap. Whether its children may serve is then for the sequencer to say.
+        final CheckInState state = refusal != null && refusal.objection() == Objection.OVERLAP
+                ? own.refused(new Refusal(Objection.UNREGISTERED, refusal.floorRequired()))
+                : own;
+        new CheckInFile(target, member).update(ignored -> state.with(isIntact ? Intent.INTACT : Intent.NONE));
+    }
+
+    /** Records that a journal which was just restored may serve only as the registered one. */
+    public void onRestored() {
+        final JournalIdentity identity = JournalIdentity.of(journal);
+        final JournalEntry entry = new JournalEntry(partition(), identity.journalId(), identity.floor(), 0, "");
+        checkIns().update(ignored -> CheckInState.created(entry));
+    }
+
+    CheckInFile checkIns() {
+        return new CheckInFile(home, member);
+    }
+
+    boolean exists() {
+        return Files.isDirectory(journal)
+                && !new JournalDirectory(journal).checkpoints().isEmpty();
+    }
+
+    /** Returns whether a stored refusal says that fences may lie above the operator's floor of this journal. */
+    boolean needsHigherFloor() {
+        return needsFloorAbove(exists() ? JournalIdentity.of(journal).floor() : 0);
+    }
+
+    /** Returns whether a stored refusal says that fences may lie above a floor. */
+    boolean needsFloorAbove(final long floor) {
+        final Refusal refusal = checkIns().read().refusalAt(floor);
+        return refusal != null && refusal.objection() == Objection.FLOOR_TOO_LOW;
+    }
+
+    boolean isDrill() {
+        return storedFloor() == TokenFloors.UNREACHABLE;
+    }
+
+    long storedFloor() {
+        return exists() ? JournalIdentity.storedFloor(journal) : 0;
+    }
+
+    JournalExtent extent() {
+        if (extent == null) {
+            extent = exists() ? JournalExtent.of(journal) : new JournalExtent(0, 0);
+        }
+        return extent;
+    }
+
+    /** Returns the highest token that the directory knows to have been issued, or 0. */
+    long tokenIssued() {
+        return Math.max(extent().fenceHighest(), checkIns().read().tokenKnown() - 1);
+    }
+
+    /** Returns the partition that the journal belongs to. */
+    public Partition partition() {
+        final Path file = home.resolve(PartitionFile.NAME);
+        try {
+            return Files.exists(file)
+                    ? Partition.parse(FileCopy.readStart(file, Long.SIZE).strip())
+                    : Partition.WHOLE;
+        } catch (final IOException | IllegalArgumentException e) {
+            throw new UncheckedIOException(new IOException("cannot read the partition file: file=" + file, e));
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.fencegate.assembly.output;
+
+import io.fencegate.codecs.text.NameText;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.event.Level;
+
+/**
+ * The log of a server process: one line on standard error for each event, with time and level. While no log is open, as
+ * in client commands, messages are plain lines.
+ *
+ * <p>Thread-safe. A process has at most one open log.
+ */
+public final class ServerLog implements AutoCloseable {
+    private static final String PREFIX = "fencegate: ";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    /** A name or label must not end the line or control a terminal. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+    private static volatile ServerLog current;
+
+    private final PrintStream err;
+    private final LogFormat format;
+
+    private ServerLog(final PrintStream err, final LogFormat format) {
+        this.err = err;
+        this.format = format;
+    }
+
+    /**
+     * Formats the process's messages as log lines until the result is closed.
+     *
+     * @param err standard error
+     */
+    public static ServerLog open(final PrintStream err, final LogFormat format) {
+        final ServerLog log = new ServerLog(err, format);
+        current = log;
+        return log;
+    }
+
+    /** Writes a message now, which may block. It is a log line if the open log has the stream {@code err}. */
+    public static void write(final PrintStream err, final Level level, final String message) {
+        write(err, level, message, fieldsOf(message));
+    }
+
+    private static void write(
+            final PrintStream err, final Level level, final String message, final Supplier<JsonObject> fields) {
+        final ServerLog log = current;
+        err.println(
+                log != null && log.err == err
+                        ? log.line(level, message, fields)
+                        : PREFIX + NameText.printable(message));
+        err.flush();
+    }
+
+    /** Writes a message now, to the open log or else to the process's standard error. */
+    public static void write(final Level level, final String message) {
+        write(level, message, fieldsOf(message));
+    }
+
+    public static void write(final Level level, final String message, final Supplier<JsonObject> fields) {
+        final ServerLog log = current;
+        write(log == null ? System.err : log.err, level, message, fields);
+    }
+
+    /** Logs without blocking, with the time of the call. Does nothing if no log is open. */
+    public static void writeLater(final Level level, final String message) {
+        writeLater(level, message, fieldsOf(message));
+    }
+
+    public static void writeLater(final Level level, final String message, final Supplier<JsonObject> fields) {
+        final ServerLog log = current;
+        if (log != null) {
+            final String line = log.line(level, message, fields);
+            AsyncOutput.submit(() -> log.err.println(line));
+        }
+    }
+
+    public static boolean isOpen() {
+        return current != null;
+    }
+
+    @Override
+    public void close() {
+        AsyncOutput.flush();
+        if (current == this) {
+            current = null;
+        }
+    }
+
+    private static Supplier<JsonObject> fieldsOf(final String message) {
+        return () -> LogFields.of(String.valueOf(message), null);
+    }
+
+    private String line(final Level level, final String text, final Supplier<JsonObject> fields) {
+        final String message = NameText.printable(text);
+        final String time = TIME.format(Instant.now());
+        if (format == LogFormat.JSON) {
+            final String json = new JsonObject()
+                    .put("time", time)
+                    .put("level", level.name())
+                    .put("message", message)
+                    .put("fields", fields.get())
+                    .toString();
+            return CONTROL.matcher(json).replaceAll(ServerLog::jsonEscape);
+        }
+        return time + ' ' + level + ' ' + PREFIX + CONTROL.matcher(message).replaceAll("?");
+    }
+
+    private static String jsonEscape(final MatchResult control) {
+        return Matcher.quoteReplacement(control.group()
+                .chars()
+                .mapToObj(unit -> String.format("\\u%04x", unit))
+                .collect(Collectors.joining()));
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: messages, logs, and the errors that end a command. */
+package io.fencegate.assembly.output;

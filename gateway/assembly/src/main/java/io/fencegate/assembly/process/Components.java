@@ -1,0 +1,122 @@
+package io.fencegate.assembly.process;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+
+/**
+ * The components that a process has launched. They are closed in reverse order, also after a failed launch.
+ *
+ * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters}, {@link #isRestarting} and
+ * {@link #isStopping}.
+ */
+public final class Components implements AutoCloseable {
+    /** Thrown when shutdown is requested during start-up. */
+    public static final class StoppedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private StoppedException() {
+            super("stopped during start-up", null, false, false);
+        }
+    }
+
+    private final Deque<AutoCloseable> launched = new ArrayDeque<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
+    private final List<Runnable> tasks = new ArrayList<>();
+    private final Set<Path> counters = ConcurrentHashMap.newKeySet();
+    private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
+    private final BooleanSupplier isShutdownRequested;
+    private volatile boolean isClosed;
+
+    /**
+     * Creates an empty set of components.
+     *
+     * @param isShutdownRequested returns whether shutdown was requested
+     */
+    public Components(final BooleanSupplier isShutdownRequested) {
+        this.isShutdownRequested = isShutdownRequested;
+    }
+
+    /**
+     * Adds and returns a component that was just launched. It is closed before those that were added earlier.
+     *
+     * @throws StoppedException if shutdown was requested
+     */
+    public <T extends AutoCloseable> T add(final T component) {
+        launched.push(component);
+        checkDuringStartUp();
+        return component;
+    }
+
+    /** Adds a task that the main thread runs about once a second while the components serve. */
+    public void addTask(final Runnable task) {
+        tasks.add(task);
+    }
+
+    /** Runs the tasks, in the order in which they were added. */
+    public void runTasks() {
+        tasks.forEach(Runnable::run);
+    }
+
+    /** Records where a component has its counters: a media driver's directory, or the link to a proxy's file. */
+    public void addCounters(final Path path) {
+        counters.add(path);
+    }
+
+    /** Returns whether a component has its counters at a path. Other processes may use the same data directory. */
+    public boolean hasCounters(final Path path) {
+        return counters.contains(path);
+    }
+
+    /** Records how to find out that a component is up. It is not while it restarts inside this process. */
+    public void addRunning(final BooleanSupplier isRunning) {
+        areRunning.add(isRunning);
+    }
+
+    /** Returns whether a component is restarting inside this process. */
+    public boolean isRestarting() {
+        return !areRunning.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    /** Returns whether shutdown was requested, or the components are being closed for another reason. */
+    public boolean isStopping() {
+        return isClosed || isShutdownRequested.getAsBoolean();
+    }
+
+    /** Adds a check that halts the process if a component can no longer serve. */
+    public void addCheck(final Runnable check) {
+        checks.add(check);
+    }
+
+    /** Runs the checks. Call it regularly while the components serve, from any thread. */
+    public void runChecks() {
+        checks.forEach(Runnable::run);
+    }
+
+    /**
+     * Runs the checks, unless shutdown was requested. Call it while waiting during start-up.
+     *
+     * @throws StoppedException if shutdown was requested
+     */
+    public void checkDuringStartUp() {
+        if (isShutdownRequested.getAsBoolean()) {
+            throw new StoppedException();
+        }
+        runChecks();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        checks.clear();
+        CloseHelper.closeAll(launched);
+        launched.clear();
+    }
+}

@@ -1,0 +1,262 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.driver.DriverFiles;
+import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.ProcessHalt;
+import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.LoggingKeySource;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.login.Credentials;
+import io.fencegate.journal.Floor;
+import io.fencegate.replica.GatewayMember;
+import io.fencegate.replica.MemberConfig;
+import io.fencegate.storage.GatewayConfig;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.slf4j.event.Level;
+
+/**
+ * Starts the members of a replicated gateway: all of them in this process, or one.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class GatewayMembers {
+    /** The heap that one session of a member takes at most, in bytes. */
+    private static final long SESSION_LENGTH = 256 << 10;
+
+    private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long HINT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Configuration configuration;
+    private final Path directory;
+    private final Terminal terminal;
+    private final List<MemberAddress> addresses;
+    private final List<Integer> ids;
+    private final MemberSettings settings;
+
+    private GatewayMembers(
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final List<MemberAddress> addresses,
+            final List<Integer> ids) {
+        this.configuration = configuration;
+        this.directory = directory;
+        this.terminal = terminal;
+        this.addresses = addresses;
+        this.ids = ids;
+        settings = new MemberSettings(configuration, ids.size());
+        Gateways.requireHeap(
+                configuration.get(Settings.GATEWAY_SESSIONS),
+                SESSION_LENGTH,
+                Runtime.getRuntime().maxMemory());
+        ids.forEach(id -> GatewayDirectory.requireMember(configuration, directory, id));
+    }
+
+    /**
+     * Validates the settings and the directory for running all members here, and reserves their ports. Starts nothing.
+     *
+     * @throws CommandException USAGE if the settings or the directory are invalid
+     */
+    static GatewayMembers all(
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final Components components) {
+        final List<MemberAddress> addresses = MemberAddresses.local(configuration, components);
+        GatewayDirectory.requireCount(directory, addresses.size());
+        final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
+        return new GatewayMembers(configuration, directory, terminal, addresses, ids);
+    }
+
+    /**
+     * Validates the settings and the directory for running one member here. Starts nothing.
+     *
+     * @throws CommandException USAGE if they are invalid
+     */
+    public static GatewayMembers one(
+            final Configuration configuration, final Path directory, final Terminal terminal, final int id) {
+        return new GatewayMembers(
+                configuration, directory, terminal, MemberAddresses.deployed(configuration, id), List.of(id));
+    }
+
+    /** Returns the size of the cluster. */
+    int count() {
+        return addresses.size();
+    }
+
+    /**
+     * Starts the members, and waits until they have joined their cluster.
+     *
+     * @param keys the seal keys
+     * @param given the operator's token floor
+     * @param checks of the members' directories
+     * @param placement places the members' threads
+     * @return the gateway channel for clients
+     * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
+     *     leader
+     */
+    public String launch(
+            final Optional<SealKeyFile> keys,
+            final Floor given,
+            final ServerChecks checks,
+            final UnaryOperator<MemberConfig> placement,
+            final Components components) {
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
+                .orElseGet(SealKey.Source::of);
+        source.read();
+        final Floor floor = checks.beforeStart(configuration, directory, ids, given);
+        final SharedMemory memory = SharedMemory.of(configuration);
+        SharedMemory.require(
+                ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
+        final List<GatewayMember> members = new ArrayList<>();
+        for (final int id : ids) {
+            final Path aeronDirectory = memory.gatewayMember(directory, id);
+            final Credentials credentials = Admissions.ofGateway(configuration, terminal);
+            final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
+                    .withCredentials(credentials);
+            final GatewayMember member =
+                    components.add(launch(id, aeronDirectory, gateway, floor, placement, components));
+            members.add(member);
+            DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
+        }
+        if (members.size() == 1) {
+            awaitReady(members.get(0), components);
+        } else {
+            awaitLeader(members, components);
+        }
+        for (final GatewayMember member : members) {
+            checks.onStarted(
+                    configuration,
+                    directory,
+                    OptionalInt.of(member.memberId()),
+                    member::position,
+                    member::fenceHighest);
+            terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count()
+                    + " leader=" + member.isLeader() + " position=" + member.position());
+        }
+        Gateways.reportAccess(configuration, keys.isPresent(), terminal);
+        return MemberConfig.clientChannel(addresses);
+    }
+
+    private GatewayMember launch(
+            final int id,
+            final Path aeronDirectory,
+            final GatewayConfig gateway,
+            final Floor floor,
+            final UnaryOperator<MemberConfig> placement,
+            final Components components) {
+        final Path own = GatewayDirectory.member(directory, id);
+        try {
+            final MemberConfig config = settings.apply(MemberConfig.of(id, addresses, own, aeronDirectory)
+                    .withGateway(gateway)
+                    .withFloor(floor));
+            return GatewayMember.launch(
+                    placement.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
+        } catch (final CorruptFileException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION,
+                    damaged.getMessage() + "; delete " + own + ", and the member copies its data from the others");
+        } catch (final DirectoryInUseException | IllegalArgumentException unusable) {
+            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
+        } catch (final UncheckedIOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot use the member's directory: dir=" + own + " reason=" + FailureText.describe(unusable)
+                            + "; make sure that it is a writable directory, or choose another one with --dir");
+        }
+    }
+
+    private void awaitReady(final GatewayMember member, final Components components) {
+        final MemberAddress own = addresses.get(member.memberId());
+        NodeState reported = NodeState.READY;
+        while (!await(() -> member.state() == NodeState.READY, HINT_NS, components)) {
+            if (member.state() != reported) {
+                reported = member.state();
+                final String activity = reported == NodeState.SEEDING
+                        ? "is still recovering or copying its data; if that does not end,"
+                        : "is still " + reported + ";";
+                terminal.printNotice("gateway: member " + member.memberId() + " " + activity
+                        + " check that the other members are running and can reach UDP ports " + own.consensusPort()
+                        + "-" + own.archivePort() + " and TCP port " + own.archivePort() + " of " + own.host());
+            }
+        }
+    }
+
+    /** Copying or recovering a journal can take any time, so this times out only if no member makes progress. */
+    private static void awaitLeader(final List<GatewayMember> members, final Components components) {
+        final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
+                && members.stream().allMatch(member -> member.state() == NodeState.READY);
+        long positionsBefore = -1;
+        while (!await(isUp, LEADER_TIMEOUT_NS, components)) {
+            final long positions =
+                    members.stream().mapToLong(GatewayMember::position).sum();
+            if (positions == positionsBefore
+                    && members.stream().noneMatch(member -> member.state() == NodeState.SEEDING)) {
+                throw new CommandException(
+                        ExitCode.NOT_REACHABLE,
+                        "the gateway's members did not form a cluster in time: states="
+                                + members.stream().map(GatewayMember::state).toList());
+            }
+            positionsBefore = positions;
+        }
+    }
+
+    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Components components) {
+        final long startNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            components.checkDuringStartUp();
+            if (System.nanoTime() - startNs > timeoutNs) {
+                return false;
+            }
+            LockSupport.parkNanos(READY_POLL_NS);
+        }
+        return true;
+    }
+
+    /** Halts the process when a member fails, and logs the member's progress. */
+    private record Listener(Components components) implements NodeListener {
+        @Override
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            // Without its shared memory, a member can fail in a way that looks like a wrong configuration.
+            components.runChecks();
+            final ExitCode exitCode = switch (reason) {
+                case CONFIGURATION -> ExitCode.USAGE;
+                case DIRECTORY_OUTDATED, FILE_DAMAGED -> ExitCode.VIOLATION;
+                case SERVICE_FAILED -> ExitCode.IMPOSSIBLE;
+                case RESTART_REQUIRED, COMPONENT_LOST -> ExitCode.LOST;
+            };
+            ProcessHalt.halt(exitCode, message, cause);
+        }
+
+        @Override
+        public void onProgress(final int member, final String message) {
+            ServerLog.writeLater(Level.INFO, "gateway: " + message);
+        }
+    }
+}

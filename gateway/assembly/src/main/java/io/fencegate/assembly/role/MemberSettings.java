@@ -1,0 +1,75 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.ThreadsMode;
+import io.fencegate.assembly.threads.PinnedThreads;
+import io.fencegate.assembly.threads.Processors;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.replica.MemberConfig;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The thread, timeout and log settings of a replicated gateway's members. */
+final class MemberSettings {
+    private final ThreadingConfig threading;
+    private final MaintenanceConfig maintenance;
+    private final ClusterTimings timings;
+
+    /** Throws a {@link ConfigurationException} if the settings do not suit this host or the number of members here. */
+    MemberSettings(final Configuration configuration, final int membersHere) {
+        requireSuitableMode(configuration);
+        final IdlePolicy idle = configuration.get(Settings.GATEWAY_IDLE);
+        final Map<String, String> spinning = new LinkedHashMap<>();
+        if (idle == IdlePolicy.SPIN) {
+            if (membersHere > 1) {
+                throw new ConfigurationException("members in one process share their cores and cannot spin:"
+                        + " gateway.idle=spin; run one process for each member");
+            }
+            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
+                    .forEach(thread -> spinning.put(thread.label(), "gateway.idle=spin"));
+        }
+        final List<String> labels =
+                Arrays.stream(ClusterThread.values()).map(ClusterThread::label).toList();
+        final PinnedThreads threads =
+                PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
+        threading = new ThreadingConfig(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
+        timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
+        maintenance = MemberConfig.MAINTENANCE
+                .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))
+                .withLogBudget(configuration.get(Settings.GATEWAY_LOG_BUDGET));
+    }
+
+    MemberConfig apply(final MemberConfig config) {
+        return config.withNode(config.node().storage().fittedTo(maintenance.logBudget()), threading, maintenance)
+                .withTimings(timings);
+    }
+
+    private static void requireSuitableMode(final Configuration configuration) {
+        final ThreadsMode mode = configuration.get(Settings.THREADS_MODE);
+        final String described = "threads.mode=" + configuration.text(Settings.THREADS_MODE) + " ("
+                + configuration.origin(Settings.THREADS_MODE) + ")";
+        if (mode == ThreadsMode.DEDICATED) {
+            throw new ConfigurationException(described + " applies only to a single gateway; use --profile pinned,"
+                    + " or use --profile laptop and place a member's threads with gateway.cores and gateway.idle");
+        }
+        final boolean isPlacedByHand =
+                !configuration.get(Settings.GATEWAY_CORES).isEmpty()
+                        || configuration.get(Settings.GATEWAY_IDLE) == IdlePolicy.SPIN;
+        if (mode == ThreadsMode.PINNED && isPlacedByHand) {
+            throw new ConfigurationException(described + " gives only a member's event loop a core, but gateway.cores="
+                    + configuration.text(Settings.GATEWAY_CORES) + " gateway.idle="
+                    + configuration.text(Settings.GATEWAY_IDLE)
+                    + "; choose that core with threads.cores, or use --profile laptop to place each thread");
+        }
+    }
+}

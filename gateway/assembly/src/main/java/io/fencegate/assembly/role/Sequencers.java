@@ -1,0 +1,391 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.DriverFiles;
+import io.fencegate.assembly.driver.SharedMemory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.FailureText;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.ProcessHalt;
+import io.fencegate.assembly.threads.PinnedThreads;
+import io.fencegate.assembly.threads.Processors;
+import io.fencegate.assembly.threads.ThreadLayout;
+import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.Membership;
+import io.fencegate.codecs.wakeup.SequencerDirectory;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.sequencer.IdleMode;
+import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.sequencer.NodeStorage;
+import io.fencegate.sequencer.NodeThread;
+import io.fencegate.sequencer.SelfRepair;
+import io.fencegate.sequencer.SequencerCluster;
+import io.fencegate.sequencer.SequencerConfig;
+import io.fencegate.sequencer.SequencerInUseException;
+import io.fencegate.sequencer.SequencerNode;
+import io.fencegate.sequencer.SequencerTimings;
+import io.fencegate.sequencer.integrity.DamagedFileException;
+import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.StopListener;
+import io.fencegate.sequencer.upkeep.Readiness;
+import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.storage.durability.Durability;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.event.Level;
+
+/**
+ * Launches a sequencer: all of its nodes in this process, or one of them.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class Sequencers {
+    private static final long LEADER_TIMEOUT_MS = 60_000;
+    private static final long READY_POLL_MS = 10;
+    private static final long FIREWALL_HINT_MS = 15_000;
+
+    private Sequencers() {}
+
+    /**
+     * Starts every node and waits for a leader.
+     *
+     * @param directory the sequencer's directory, whose existing state is recovered
+     * @param keys the seal keys
+     * @return the ingress endpoints for clients
+     * @throws CommandException USAGE if the directory is in use or has a different number of nodes; VIOLATION if a file
+     *     is damaged; NOT_REACHABLE if no leader is elected
+     */
+    public static String launch(
+            final Configuration configuration,
+            final Path directory,
+            final SealKey.Source keys,
+            final Admission admission,
+            final Components components) {
+        OwnAddress.warnIfIgnored(configuration, "the sequencer's nodes");
+        final List<MemberEndpoints> members = localMembers(configuration, components);
+        final int nodes = members.size();
+        if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
+            throw new ConfigurationException(
+                    "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes=" + nodes
+                            + "; use --nodes 1, or one process for each node");
+        }
+        final PinnedThreads threads = threads(configuration);
+        ThreadLayout.requireApart(threads, configuration);
+
+        final Path aeronDirectory = SharedMemory.of(configuration).embeddedNodes(directory);
+        final List<Path> nodeDirectories = IntStream.range(0, nodes)
+                .mapToObj(node -> nodeDirectory(aeronDirectory, node))
+                .toList();
+        SharedMemory.require(nodeDirectories);
+        try {
+            requireSameNodes(directory, nodes);
+            final List<SequencerConfig> configs =
+                    SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
+                            .map(config -> config.withAdmission(admission)
+                                    .withStorage(storage(configuration, config))
+                                    .withUpkeep(maintenance(configuration))
+                                    .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                                    .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
+                                    .withThreads(thread -> threads.named(thread.label())))
+                            .toList();
+            final SequencerCluster cluster =
+                    components.add(SequencerCluster.launchRepairing(configs, repair(configuration), new Listener()));
+            for (final SequencerNode node : cluster.nodes()) {
+                DriverFiles.watchOwn(nodeDirectories.get(node.memberId()), node::isRunning, components);
+            }
+            awaitLeader(cluster, components);
+            return cluster.ingressEndpoints();
+        } catch (final DamagedFileException damaged) {
+            throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
+        } catch (final SequencerInUseException inUse) {
+            throw new CommandException(ExitCode.USAGE, inUse.getMessage());
+        } catch (final UncheckedIOException unusable) {
+            throw unusable(directory, unusable);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + invalid.getMessage());
+        }
+    }
+
+    /** Publishes the IPC address of this process's sequencer to a driver's clients, if it has only one node. */
+    public static void publishIpc(
+            final Configuration configuration, final Path directory, final String endpoints, final String driver) {
+        if (endpoints.contains(",")) {
+            return;
+        }
+        try {
+            SequencerDirectory.publish(
+                    driver,
+                    endpoints,
+                    nodeDirectory(SharedMemory.of(configuration).embeddedNodes(directory), 0));
+        } catch (final IOException unwritable) {
+            ServerLog.writeLater(Level.INFO, "local clients reach the sequencer over UDP: " + unwritable.getMessage());
+        }
+    }
+
+    private static Path nodeDirectory(final Path aeronDirectory, final int node) {
+        return aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + node);
+    }
+
+    /**
+     * Starts one node of a sequencer whose other nodes run elsewhere, and waits until it is ready.
+     *
+     * @param node this node's index in {@code sequencer.members}
+     * @param directory the sequencer's directory, which contains the node's
+     * @param keys the seal keys
+     * @return the ingress endpoints for clients
+     * @throws CommandException USAGE if {@code sequencer.members} is not set or the directory is in use; VIOLATION if a
+     *     file is damaged
+     */
+    public static String launchNode(
+            final Configuration configuration,
+            final int node,
+            final Path directory,
+            final SealKey.Source keys,
+            final Admission admission,
+            final Components components) {
+        final List<MemberEndpoints> members = members(configuration);
+        final PinnedThreads threads = threads(configuration);
+        requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
+        final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
+        SharedMemory.require(List.of(aeronDirectory));
+        try {
+            final SequencerNode launched = components.add(SequencerNode.launch(
+                    SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
+                            .withAdmission(admission)
+                            .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
+                            .withUpkeep(maintenance(configuration))
+                            .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                            .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
+                            .withThreads(thread -> threads.named(thread.label())),
+                    OwnAddress.bindHost(configuration, members.get(node).host()),
+                    repair(configuration),
+                    new Listener()));
+            DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
+            awaitReady(launched, members.get(node), components);
+            return MemberEndpoints.ingressEndpoints(members);
+        } catch (final DamagedFileException damaged) {
+            throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
+        } catch (final SequencerInUseException inUse) {
+            throw new CommandException(ExitCode.USAGE, inUse.getMessage());
+        } catch (final UncheckedIOException unusable) {
+            throw unusable(directory, unusable);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "invalid sequencer configuration: " + invalid.getMessage() + "; see sequencer.members and --node");
+        }
+    }
+
+    private static List<MemberEndpoints> members(final Configuration configuration) {
+        try {
+            return configuration.get(Settings.SEQUENCER_MEMBERS).stream()
+                    .map(Sequencers::member)
+                    .toList();
+        } catch (final IllegalArgumentException invalid) {
+            throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage()
+                    + "; each node uses " + MemberEndpoints.PORTS + " consecutive ports");
+        }
+    }
+
+    /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
+    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Components components) {
+        final List<MemberEndpoints> members = members(configuration);
+        for (int node = 0; node < members.size(); node++) {
+            requirePorts(
+                    members,
+                    node,
+                    Optional.empty(),
+                    "; this command runs every node here: unset sequencer.members, or run `sequencer --node` on each host");
+        }
+        if (!members.isEmpty()) {
+            return members;
+        }
+        final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
+        final int first = components
+                .add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
+                .first();
+        return IntStream.range(0, nodes)
+                .mapToObj(node -> MemberEndpoints.of("localhost", first + node * MemberEndpoints.PORTS))
+                .toList();
+    }
+
+    private static void awaitLeader(final SequencerCluster cluster, final Components components) {
+        final List<SequencerNode> nodes = cluster.nodes();
+        if (!await(
+                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)),
+                LEADER_TIMEOUT_MS,
+                components)) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "the sequencer did not elect a leader in time: nodes=" + nodes.size() + " waitedMs="
+                            + LEADER_TIMEOUT_MS);
+        }
+    }
+
+    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Components components) {
+        Readiness reported = Readiness.READY;
+        while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
+            if (node.readiness() != reported) {
+                reported = node.readiness();
+                new Listener()
+                        .onProgress(
+                                node.memberId(),
+                                "member " + node.memberId() + " is still " + reported
+                                        + "; check that the other nodes are running and can reach UDP ports "
+                                        + own.consensusPort() + "-" + own.archivePort() + " of " + own.host());
+            }
+        }
+    }
+
+    private static boolean isReady(final SequencerNode node) {
+        return node.readiness() == Readiness.READY;
+    }
+
+    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Components components) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (!condition.getAsBoolean()) {
+            components.checkDuringStartUp();
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(READY_POLL_MS));
+        }
+        return true;
+    }
+
+    private static NodeStorage storage(final Configuration configuration, final SequencerConfig node) {
+        final int fileSyncLevel = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK ? 1 : 0;
+        return NodeStorage.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
+    }
+
+    private static UpkeepConfig maintenance(final Configuration configuration) {
+        return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
+    }
+
+    private static SelfRepair repair(final Configuration configuration) {
+        return new SelfRepair(configuration.get(Settings.SEQUENCER_LOG_BUDGET), SharedMemory::protect);
+    }
+
+    private static PinnedThreads threads(final Configuration configuration) {
+        final Map<String, String> spinning = new LinkedHashMap<>();
+        if (configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
+            EnumSet.range(NodeThread.DRIVER, NodeThread.SERVICE)
+                    .forEach(thread -> spinning.put(thread.label(), "sequencer.idle=spin"));
+        }
+        return PinnedThreads.of(
+                configuration, Settings.SEQUENCER_CORES, NodeThread.LABELS, spinning, Processors.ofMachine());
+    }
+
+    /** A node that cannot bind its ports would start, but never join the others. */
+    private static void requirePorts(
+            final List<MemberEndpoints> members, final int node, final Optional<String> bindHost, final String advice) {
+        if (members.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "sequencer.members is not set: --node needs the addresses of all nodes, in order;"
+                            + " pass --set sequencer.members=a:9000,b:9000,c:9000 or set it in the --config file");
+        }
+        if (node < 0 || node >= members.size()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no such node: --node " + node + " nodes=" + members.size()
+                            + "; nodes are numbered from 0 in the order of sequencer.members");
+        }
+        final MemberEndpoints own = members.get(node);
+        for (int port = own.ingressPort(); port < own.ingressPort() + MemberEndpoints.PORTS; port++) {
+            try {
+                new DatagramSocket(new InetSocketAddress(bindHost.orElse(own.host()), port)).close();
+            } catch (final IOException taken) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "cannot bind a sequencer port: node=" + node + " endpoint=" + own.host() + ":" + port
+                                + bindHost.map(host -> " bind.address=" + host).orElse("")
+                                + " reason=" + taken.getMessage() + "; a node needs " + MemberEndpoints.PORTS
+                                + " consecutive UDP ports on this host, starting at its port in sequencer.members"
+                                + advice);
+            }
+        }
+    }
+
+    private static CommandException unusable(final Path directory, final UncheckedIOException reason) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "cannot use the sequencer directory: dir=" + directory + " reason=" + FailureText.describe(reason)
+                        + "; make sure that it is a writable directory, or choose another one with --dir");
+    }
+
+    private static MemberEndpoints member(final String endpoint) {
+        final int colon = endpoint.lastIndexOf(':');
+        return MemberEndpoints.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+    }
+
+    private static void requireSameNodes(final Path directory, final int nodes) {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            final List<Path> found = entries.filter(
+                            entry -> entry.getFileName().toString().matches("node\\d"))
+                    .toList();
+            // A damaged node's directory may have been moved away; the others know the cluster's size.
+            final int before = found.stream()
+                    .map(node -> Membership.read(node.resolve("cluster")))
+                    .filter(Objects::nonNull)
+                    .map(Membership::members)
+                    .findFirst()
+                    .orElse(found.size());
+            if (before != 0 && before != nodes) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "the sequencer in this directory was created with a different number of nodes:" + " directory="
+                                + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
+                                + " or another --dir");
+            }
+        } catch (final CorruptFileException corrupt) {
+            throw new DamagedFileException(corrupt.file(), corrupt.reason());
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot read the directory: dir=" + directory + " reason=" + unreadable.getMessage());
+        }
+    }
+
+    /** Halts the process when a node stops, and logs the nodes' progress. */
+    private static final class Listener implements StopListener {
+        @Override
+        public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
+            final ExitCode exitCode = switch (reason) {
+                case CONFIGURATION, KEY_MISSING -> ExitCode.USAGE;
+                case IMPOSSIBLE_STATE ->
+                    cause instanceof DamagedFileException ? ExitCode.VIOLATION : ExitCode.IMPOSSIBLE;
+                case CLUSTER_LOST -> ExitCode.LOST;
+            };
+            ProcessHalt.halt(exitCode, message, cause);
+        }
+
+        @Override
+        public void onProgress(final int member, final String message) {
+            ServerLog.writeLater(Level.INFO, "sequencer: " + message);
+        }
+    }
+}

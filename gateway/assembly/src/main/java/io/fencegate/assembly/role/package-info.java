@@ -1,0 +1,2 @@
+/** Internal: starting sequencers, gateways and members. */
+package io.fencegate.assembly.role;

@@ -1,0 +1,85 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Writes a small private file atomically, even if the disk is full, the process is killed or power is lost.
+ *
+ * <p>Thread-safe.
+ */
+public final class AtomicFile {
+    private static final Set<PosixFilePermission> OWNER_ONLY =
+            EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+    private AtomicFile() {}
+
+    /**
+     * Creates a file that only its owner can access.
+     *
+     * @throws IOException if it cannot be written; a {@code FileAlreadyExistsException} if it exists
+     */
+    static void create(final Path file, final String text) throws IOException {
+        final Path temporary = write(file, text);
+        try {
+            Files.createLink(file, temporary);
+        } finally {
+            Files.delete(temporary);
+        }
+        JournalDirectory.sync(file.toAbsolutePath().getParent());
+    }
+
+    /**
+     * Creates or replaces a file. A concurrent reader sees either the old content or the new. The owner and mode are
+     * preserved, and a symbolic link is followed.
+     */
+    public static void replace(final Path file, final String text) throws IOException {
+        final boolean exists = Files.exists(file);
+        final Path real = exists ? file.toRealPath() : file;
+        final Path temporary = write(real, text);
+        try {
+            if (exists) {
+                final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(real);
+                if (mode.contains(PosixFilePermission.GROUP_READ)) {
+                    Files.setAttribute(temporary, "posix:group", Files.getAttribute(real, "posix:group"));
+                }
+                Files.setPosixFilePermissions(temporary, mode);
+                Files.setOwner(temporary, Files.getOwner(real));
+            }
+            Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        JournalDirectory.sync(real.toAbsolutePath().getParent());
+    }
+
+    private static Path write(final Path file, final String text) throws IOException {
+        final Path temporary = Files.createTempFile(
+                file.toAbsolutePath().getParent(),
+                file.getFileName().toString(),
+                ".new",
+                PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+            final ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+            return temporary;
+        } catch (final IOException e) {
+            Files.delete(temporary);
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.Credentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+
+/**
+ * The credentials file of a running sequencer or gateway. A change applies to later logins. If the file becomes
+ * unusable, the last valid credentials stay in effect. Each change and each failure is logged once.
+ *
+ * <p>Thread-safe, because the nodes of one process share it.
+ */
+final class CredentialFile implements Credentials {
+    private final String role;
+    private final Path file;
+    private final ReloadedFile text;
+    private final Principal operator;
+    private final Terminal terminal;
+    private volatile CredentialBook table;
+    private Version version;
+    private String failureLast = "";
+
+    /**
+     * Reads the file for the first time.
+     *
+     * @param role "sequencer" or "gateway", for messages
+     * @param operator a principal that the file must contain, or anonymous
+     * @throws CommandException USAGE if the file is missing, empty or accessible to others, or lacks the operator
+     */
+    CredentialFile(final String role, final Path file, final Principal operator, final Terminal terminal) {
+        this.role = role;
+        this.file = file;
+        this.operator = operator;
+        this.terminal = terminal;
+        text = new ReloadedFile(file, PrivateFile::read);
+        table = read();
+    }
+
+    @Override
+    public CredentialBook book() {
+        return table;
+    }
+
+    @Override
+    public synchronized void look() {
+        final Version now = Version.of(file);
+        try {
+            if (now == null || !now.equals(version)) {
+                update(read());
+                version = now; // Taken before the read, so a concurrent change is found next time.
+            }
+            failureLast = "";
+        } catch (final CommandException unusable) {
+            if (!failureLast.equals(unusable.getMessage())) {
+                failureLast = unusable.getMessage();
+                terminal.printNoticeAsync(
+                        "the " + role + " cannot reload its credentials and keeps the current ones: " + failureLast);
+            }
+        }
+    }
+
+    private void update(final CredentialBook read) {
+        if (!read.format().equals(table.format())) {
+            table = read;
+            terminal.printNoticeAsync("the " + role + " reloaded its credentials: principals="
+                    + read.names().size());
+        }
+    }
+
+    private CredentialBook read() {
+        final CredentialBook read = Admissions.parse(file, text.read());
+        if (operator.isNamed() && !read.knows(operator)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the operator has no credentials: sequencer.operator=" + operator.name()
+                            + "; add it with: fencegate credentials " + file + " add " + operator.name());
+        }
+        return read;
+    }
+
+    /** The attributes that change when a file is replaced or overwritten. */
+    private record Version(FileTime modified, long length, Object key) {
+        /** Returns the current attributes, or null if they are unavailable; reading the file then reports why. */
+        static Version of(final Path file) {
+            try {
+                final BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+                return new Version(now.lastModifiedTime(), now.size(), now.fileKey());
+            } catch (final IOException unreadable) {
+                return null;
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.core.grant.SealKey;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Wraps a running gateway's key source, and logs each change and each failure once. The first read is not logged.
+ *
+ * <p>Used by one thread at a time: the launching thread, then the one that reloads keys.
+ */
+public final class LoggingKeySource implements SealKey.Source {
+    private final SealKey.Source file;
+    private final Terminal terminal;
+    private String keysLast;
+    private String failureLast = "";
+
+    public LoggingKeySource(final SealKey.Source file, final Terminal terminal) {
+        this.file = file;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public List<SealKey> read() {
+        try {
+            final List<SealKey> keys = file.read();
+            onRead(keys.stream()
+                    .map(key -> String.format("%016x", key.fingerprint()))
+                    .collect(Collectors.joining(",")));
+            return keys;
+        } catch (final RuntimeException failure) {
+            if (keysLast != null && !failureLast.equals(failure.getMessage())) {
+                failureLast = String.valueOf(failure.getMessage());
+                terminal.printNoticeAsync(
+                        "the gateway cannot reload its seal keys and keeps the current ones: " + failureLast);
+            }
+            throw failure;
+        }
+    }
+
+    private void onRead(final String keys) {
+        if (keysLast != null && !keysLast.equals(keys)) {
+            terminal.printNoticeAsync("the gateway reloaded its seal keys: fingerprints=" + keys);
+        }
+        keysLast = keys;
+        failureLast = "";
+    }
+}

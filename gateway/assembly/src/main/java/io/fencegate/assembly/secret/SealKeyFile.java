@@ -1,0 +1,218 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.client.login.SecretFile;
+import io.fencegate.core.grant.SealKey;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The seal key file, a {@link SecretFile} with one key per line: 32 hexadecimal digits, the newest last. A line that
+ * ends with {@code retired} holds a key that gateways no longer accept, but that a sequencer may still need to replay
+ * its log. Lines that start with {@code #} are comments.
+ *
+ * <p>Thread-safe. A change replaces the file atomically.
+ */
+public final class SealKeyFile {
+    private static final String RETIRED = "retired";
+
+    private final Path path;
+    private final ReloadedFile file;
+
+    /** One key and its line. */
+    private record Entry(SealKey key, boolean isRetired, String text) {}
+
+    /** Refers to a file, which is read each time its keys are requested. */
+    public SealKeyFile(final Path path) {
+        this.path = path;
+        file = new ReloadedFile(path, SealKeyFile::read);
+    }
+
+    /** Returns whether the file exists. */
+    public boolean exists() {
+        return Files.exists(path);
+    }
+
+    /** Returns the file that {@code seal.key.file} names, if it is set. */
+    public static Optional<SealKeyFile> configured(final Configuration configuration) {
+        return configuration.get(Settings.SEAL_KEY_FILE).map(SealKeyFile::new);
+    }
+
+    /**
+     * Creates a file with a new random key, and returns the key.
+     *
+     * @throws CommandException USAGE if the file exists or cannot be written
+     */
+    public static SealKey create(final Path file) {
+        final String digits = randomDigits();
+        try {
+            AtomicFile.create(file, digits + "\n");
+            return SealKey.parse(digits);
+        } catch (final FileAlreadyExistsException exists) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the file already exists, and keys are never overwritten: file=" + file
+                            + "; choose another name, or add a key to it with --append");
+        } catch (final IOException unwritable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot write the key: file=" + file + " reason=" + reason(unwritable));
+        }
+    }
+
+    /**
+     * Appends a new random key, and returns it.
+     *
+     * @throws CommandException USAGE if the file is missing, invalid or cannot be written
+     */
+    public SealKey append() {
+        final String digits = randomDigits();
+        final List<String> lines = lines();
+        parse(lines);
+        replace(Stream.concat(lines.stream(), Stream.of(digits)).toList());
+        return SealKey.parse(digits);
+    }
+
+    /**
+     * Marks a key as retired.
+     *
+     * @throws CommandException USAGE if the file has no such key, or no live key would remain
+     */
+    public void retire(final long fingerprint) {
+        final List<String> lines = lines();
+        final List<Entry> entries = parse(lines);
+        if (entries.stream().noneMatch(entry -> entry.key.fingerprint() == fingerprint)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the file has no such key: file=" + path + String.format(" fingerprint=%016x", fingerprint));
+        }
+        if (entries.stream().allMatch(entry -> entry.isRetired || entry.key.fingerprint() == fingerprint)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot retire the last key: file=" + path + String.format(" fingerprint=%016x", fingerprint)
+                            + "; add another one first with: fencegate keygen --append '" + path + "'");
+        }
+        final List<String> retiring = entries.stream()
+                .filter(entry -> entry.key.fingerprint() == fingerprint && !entry.isRetired)
+                .map(Entry::text)
+                .toList();
+        replace(lines.stream()
+                .map(line -> retiring.contains(line) ? line + " " + RETIRED : line)
+                .toList());
+    }
+
+    /**
+     * Reads the keys that are not retired, the newest last. There is at least one.
+     *
+     * @throws CommandException USAGE if the file is missing, has no live key, or is accessible to others
+     */
+    public List<SealKey> live() {
+        return entries().stream()
+                .filter(entry -> !entry.isRetired)
+                .map(Entry::key)
+                .toList();
+    }
+
+    /**
+     * Reads every key: the retired ones first, then the others with the newest last.
+     *
+     * @throws CommandException USAGE as for {@link #live}
+     */
+    public List<SealKey> all() {
+        final List<Entry> entries = entries();
+        return Stream.concat(
+                        entries.stream().filter(Entry::isRetired),
+                        entries.stream().filter(entry -> !entry.isRetired))
+                .map(Entry::key)
+                .toList();
+    }
+
+    private List<Entry> entries() {
+        return parse(lines());
+    }
+
+    private List<String> lines() {
+        return file.read().lines().map(String::strip).toList();
+    }
+
+    private static String read(final Path path) {
+        try {
+            return SecretFile.read(path, "key", PrivateFile.LENGTH_MAX);
+        } catch (final IllegalArgumentException refused) {
+            throw new CommandException(ExitCode.USAGE, refused.getMessage());
+        } catch (final NoSuchFileException missing) {
+            throw new CommandException(
+                    ExitCode.USAGE, "no such key file: file=" + path + "; create one with: fencegate keygen FILE");
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot read the key: file=" + path + " reason=" + reason(unreadable));
+        }
+    }
+
+    private List<Entry> parse(final List<String> lines) {
+        final List<Entry> entries = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            final String line = lines.get(i);
+            if (isKey(line)) {
+                entries.add(entry(line, i + 1));
+            }
+        }
+        if (entries.stream().map(entry -> entry.key.fingerprint()).distinct().count() < entries.size()) {
+            throw new CommandException(ExitCode.USAGE, "duplicate key in the key file: file=" + path);
+        }
+        if (entries.stream().allMatch(Entry::isRetired)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the key file has no live key: file=" + path + " reason="
+                            + (entries.isEmpty() ? "it is empty" : "all keys are retired (" + entries.size() + ")"));
+        }
+        return entries;
+    }
+
+    private static boolean isKey(final String line) {
+        return !line.isEmpty() && !line.startsWith("#");
+    }
+
+    /** Parses a line. An error message never shows any of its digits. */
+    private Entry entry(final String line, final int number) {
+        final boolean isRetired = line.endsWith(RETIRED);
+        final String digits =
+                isRetired ? line.substring(0, line.length() - RETIRED.length()).strip() : line;
+        try {
+            return new Entry(SealKey.parse(digits), isRetired, line);
+        } catch (final IllegalArgumentException noKey) {
+            throw new CommandException(
+                    ExitCode.USAGE, "invalid key: file=" + path + " line=" + number + " reason=" + noKey.getMessage());
+        }
+    }
+
+    private void replace(final List<String> lines) {
+        try {
+            AtomicFile.replace(path, String.join("\n", lines) + "\n");
+        } catch (final IOException unwritable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot write the key: file=" + path + " reason=" + reason(unwritable));
+        }
+    }
+
+    private static String randomDigits() {
+        final byte[] bytes = new byte[SealKey.LENGTH];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private static String reason(final IOException failure) {
+        return failure.getClass().getSimpleName() + ": " + failure.getMessage();
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: seal keys and credentials in files. */
+package io.fencegate.assembly.secret;

@@ -1,0 +1,69 @@
+package io.fencegate.assembly.threads;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CpuList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import jnr.ffi.LibraryLoader;
+import jnr.ffi.Platform;
+
+/** The threads of this process as the kernel sees them, the JVM's own included, and their CPU affinity. Linux only. */
+public final class ProcessThreads {
+    private static final Path TASKS = Path.of("/proc/self/task");
+
+    /** The C library's function. It is public so that JNR can bind it. */
+    public interface Libc {
+        /** See {@code man 2 sched_setaffinity}. */
+        int sched_setaffinity(int threadId, long maskLength, long[] mask);
+    }
+
+    /**
+     * One thread.
+     *
+     * @param id the kernel's thread id
+     * @param name the first 15 characters of its name
+     * @param cpus the cores on which it may run
+     */
+    public record Task(int id, String name, Set<Integer> cpus) {}
+
+    private final Libc libc =
+            LibraryLoader.create(Libc.class).load(Platform.getNativePlatform().getStandardCLibraryName());
+    private final LinuxHost host = new LinuxHost();
+
+    /** Lists the threads, skipping any that exit meanwhile. */
+    public List<Task> list() {
+        try (Stream<Path> tasks = Files.list(TASKS)) {
+            return tasks.flatMap(task -> read(task).stream()).toList();
+        } catch (final IOException ex) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot list this process's threads: dir=" + TASKS + "; is /proc mounted?");
+        }
+    }
+
+    /**
+     * Sets a thread's affinity.
+     *
+     * @param threadId 0 for the calling thread
+     * @return false if the kernel refuses
+     */
+    public boolean tryMove(final int threadId, final Set<Integer> cpus) {
+        final BitSet mask = new BitSet();
+        cpus.forEach(mask::set);
+        final long[] words = mask.toLongArray();
+        return libc.sched_setaffinity(threadId, (long) words.length * Long.BYTES, words) == 0;
+    }
+
+    private Optional<Task> read(final Path task) {
+        final int id = Integer.parseInt(task.getFileName().toString());
+        final String name = host.text(task + "/comm").orElse("");
+        return host.text(task + "/status").flatMap(CpuList::allowedIn).map(cpus -> new Task(id, name, cpus));
+    }
+}
