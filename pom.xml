@@ -184,7 +184,8 @@
         <test.driver.flags>-Daeron.counters.buffer.length=2m</test.driver.flags>
         <!-- Long forms run with -Pfull: tests tagged "full", and all cases of tests that read tests.full. -->
         <tests.full>false</tests.full>
-        <tests.excluded>full</tests.excluded>
+        <!-- Tests tagged "system" run with -Psystem: they start real servers or processes, or take many seconds. -->
+        <tests.excluded>full,system</tests.excluded>
         <!-- The launcher needs only the jars: it skips tar.gz, .deb, licences and SBOM. -->
         <distribution.skip>false</distribution.skip>
     </properties>
@@ -780,6 +781,48 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <!-- A test that is chosen by name or tag also runs if it is a system test. -->
+        <profile>
+            <id>chosen-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <tests.excluded>full</tests.excluded>
+            </properties>
+        </profile>
+        <profile>
+            <id>chosen-integration-test</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <tests.excluded>full</tests.excluded>
+            </properties>
+        </profile>
+        <profile>
+            <id>chosen-groups</id>
+            <activation>
+                <property>
+                    <name>groups</name>
+                </property>
+            </activation>
+            <properties>
+                <tests.excluded>full</tests.excluded>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Only the tests that the default build leaves out, without their long forms. -->
+            <id>system</id>
+            <properties>
+                <groups>system</groups>
+                <tests.excluded>full</tests.excluded>
+            </properties>
         </profile>
         <profile>
             <id>full</id>

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A disk that is full to its last byte, in memory and in a file: no store into a mapped file ever finds that there is no
  * space for it, which would end the process. Needs the right to mount.
  */
+@Tag("system")
 class FullDiskTest {
     private static final long MEBIBYTE = 1 << 20;
     private static final long FREE_FLOOR = 5 * MEBIBYTE;

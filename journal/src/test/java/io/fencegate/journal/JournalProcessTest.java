@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal among real processes: kill -9, and a second writer. */
+@Tag("system")
 @Timeout(600)
 class JournalProcessTest {
     private static final long SEED = 20261123;

@@ -27,12 +27,14 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A name's child is its last digit, modulo 3. */
+@Tag("system")
 class JournalSplitTest {
     private static final int CHILDREN = 3;
     private static final int HANDLES = 7;

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes take writes and leave nothing; the goal is met by as many writes as it names, and by no fewer. */
+@Tag("system")
 @Timeout(90)
 class EpsilonRigTest {
     @TempDir

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rigs run from their begin to their end, tell what they should, stop when they are told to, and leave nothing. */
+@Tag("system")
 class LatencyRigsTest {
     @TempDir
     Path directory;

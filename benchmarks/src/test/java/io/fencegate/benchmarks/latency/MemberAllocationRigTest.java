@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rig runs and counts. A smoke run is too short for the JIT compiler, so no byte count is asserted. */
+@Tag("system")
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class MemberAllocationRigTest {
     @Test

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer that breaks: its row says how, and those before and after it are measured all the same. */
+@Tag("system")
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class BrokenPeersTest {
     private static final Libraries OF_THIS_TEST = peer -> System.getProperty("java.class.path");

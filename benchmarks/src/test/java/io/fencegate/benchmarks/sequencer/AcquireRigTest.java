@@ -27,11 +27,13 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The parts of {@link AcquireRig} on a sequencer of one node: right answers are counted, wrong ones end the run. */
+@Tag("system")
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class AcquireRigTest {
     private static final String RESOURCE = "benchmarks/test";

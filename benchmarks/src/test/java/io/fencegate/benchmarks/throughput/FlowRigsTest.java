@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rigs of throughput and of disk tell only of what ran, refuse a disk without room, and leave nothing. */
+@Tag("system")
 @Timeout(60)
 class FlowRigsTest {
     private static final int LENGTH = 64;

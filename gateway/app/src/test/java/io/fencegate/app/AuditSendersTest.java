@@ -11,10 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code audit} and {@code timeline} name who sent a write, whoever raised its fence. */
+@Tag("system")
 class AuditSendersTest {
     private static final Instant START = Instant.parse("2090-01-01T00:00:00Z");
     private static final String LATER = "2090-01-01T00:00:10Z";

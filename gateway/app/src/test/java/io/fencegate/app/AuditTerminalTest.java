@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The audit's table on a real pseudo-terminal of 70 columns. */
+@Tag("system")
 class AuditTerminalTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
 

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code audit} by time, in a journal of several segments. */
+@Tag("system")
 class AuditTimesTest {
     private static final Instant START = Instant.parse("2090-01-01T00:00:00Z");
 

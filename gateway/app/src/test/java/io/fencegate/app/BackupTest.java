@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code fencegate backup} reports, and what the other commands do when they are pointed at a backup. */
+@Tag("system")
 class BackupTest {
     private Path journal;
     private Path backups;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers that advertise an address which no interface has, in a namespace that translates it to a local one. */
+@Tag("system")
 @Timeout(900)
 class BindAddressTest {
     private static final String NAT = """

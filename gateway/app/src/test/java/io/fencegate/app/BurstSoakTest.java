@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Synced writes in bursts, with rests in which the clients do not poll. A client tries each write only once, so no retry
  * hides a lost response. {@code -Dsoak.seconds=N} runs it for longer, with rests on both sides of the session timeout.
  */
+@Tag("system")
 class BurstSoakTest {
     private static final long DURATION_MS = TimeUnit.SECONDS.toMillis(Long.getLong("soak.seconds", 5));
     private static final int REST_MAX_MS = (int) Math.min(25_000, DURATION_MS / 3);

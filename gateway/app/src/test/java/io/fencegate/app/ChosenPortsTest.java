@@ -13,11 +13,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No other program can take a port that {@code up} has chosen, not even one that a node has yet to bind. */
+@Tag("system")
 @Timeout(300)
 class ChosenPortsTest {
     @TempDir

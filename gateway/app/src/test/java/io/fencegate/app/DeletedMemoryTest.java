@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server whose shared memory is deleted says so and exits with 6, which its unit restarts. */
+@Tag("system")
 class DeletedMemoryTest {
     @TempDir
     private Path directory;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of the file store never replace a good version by accident. */
+@Tag("system")
 @Timeout(120)
 @Tag("jdk")
 class FileStoreTest {

@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands whose target is on a full file system. Needs the right to mount. */
+@Tag("system")
 @Timeout(180)
 class FullTargetTest {
     private static final int VOLUME_LENGTH = 16 << 20;

@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health checks, alert rules and logs, with servers in processes of their own. */
+@Tag("system")
 @Timeout(240)
 class HealthTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));

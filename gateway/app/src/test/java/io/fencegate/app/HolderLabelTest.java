@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the commands show a holder's label, from the first command after {@code up}. */
+@Tag("system")
 @Timeout(120)
 class HolderLabelTest {
     private static final String LABEL = "%s \"x\" principal=root.";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code fencegate init} with a sequencer that requires logins, and gateways in processes of their own. */
+@Tag("system")
 @Timeout(600)
 class InitTest {
     private static final String PATIENTLY = " --check-wait 5m";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The launcher script in a small checkout of its own, with a {@code java} that prints its arguments and a {@code mvn}
  * that notes that it was called.
  */
+@Tag("system")
 @Tag("jdk")
 class LauncherTest {
     private static final Path SCRIPT = Path.of(System.getProperty("root.directory"), "fencegate");

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that run under a lease: they get it, they lose it, and they are ended for it. */
+@Tag("system")
 @Timeout(300)
 @Tag("jdk")
 class LockTest {

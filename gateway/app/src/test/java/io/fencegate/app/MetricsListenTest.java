@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code metrics.listen}, with servers in processes of their own that share one data directory. */
+@Tag("system")
 @Timeout(240)
 class MetricsListenTest {
     private static final Pattern PORT = Pattern.compile("metrics\\.listen=127\\.0\\.0\\.1:(\\d+)");

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Below feature level 5 the sequencer refuses a release with a delay, and the client keeps the minimum by itself. */
+@Tag("system")
 @Timeout(300)
 @Tag("jdk")
 class MinimumHoldUpgradeTest {

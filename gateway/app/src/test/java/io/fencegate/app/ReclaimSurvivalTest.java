@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Followers and idle holders go on while fences are reclaimed, the journal is trimmed and the gateway restarts. */
+@Tag("system")
 @Timeout(300)
 class ReclaimSurvivalTest {
     private static final Issuer ISSUER = Issuer.parse("etcd:test");

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rolls back, copies and replaces the directories of real servers. The operator does only what a refusal says, and a
  * token that was fenced stays refused.
  */
+@Tag("system")
 @Timeout(900)
 class RecoveryAdviceTest {
     private static final String PATIENTLY = " --check-wait 5m";

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of a replicated gateway, with members in processes of their own. */
+@Tag("system")
 @Timeout(300)
 class ReplicatedGatewayTest {
     private static final String MEMBERS = " --set gateway.members=localhost:1100,localhost:1110,localhost:1120";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A system that is stopped in good order, killed, and started again on what it left. */
+@Tag("system")
 @Timeout(300)
 class RestartTest {
     @TempDir

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The roles in processes of their own: whom they need, what they refuse, and how they end. */
+@Tag("system")
 @Timeout(300)
 class RolesTest {
     @TempDir

@@ -10,10 +10,12 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sequencer's access rules and limits, through {@code backup} and {@code restore}. */
+@Tag("system")
 class RulesBackupTest {
     private static final String PREFIX = "two words/\u00e4%+";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes listen where {@code sequencer.members} says, and need no other port. */
+@Tag("system")
 @Timeout(300)
 class SequencerPortsTest {
     @TempDir

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many more names than the fence table holds pass through a gateway process. With {@code -Dnames.million} a million do. */
+@Tag("system")
 @Timeout(1800)
 class ShortLivedNamesTest {
     private static final boolean IS_MILLION = Boolean.getBoolean("names.million");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code journal split} between two runs of {@code up}. */
+@Tag("system")
 @Timeout(400)
 class SplitTest {
     /** In partitions 0 and 1 of 2. */

@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code timeline} on two backups, between which retention removed the start of the journal. */
+@Tag("system")
 class TimelineBackupsTest {
     private static final String INCOMPLETE = "Incomplete: no records before position ";
 

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 /** {@code timeline}, with its page in a real browser. */
+@Tag("system")
 class TimelineTest {
     private static final Instant START = Instant.parse("2090-01-01T00:00:00Z");
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");

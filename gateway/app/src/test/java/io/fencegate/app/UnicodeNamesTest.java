@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two spellings of a name are two resources. People see the difference, and programs get the bytes. */
+@Tag("system")
 @Timeout(300)
 class UnicodeNamesTest {
     private static final String COMPOSED = "caf\u00e9";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host that interrupts its threads, throws in its listeners, and keeps writers that it has given up. */
+@Tag("system")
 class CarelessHostTest {
     @TempDir
     Path directory;

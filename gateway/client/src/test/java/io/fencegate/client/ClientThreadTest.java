@@ -28,11 +28,13 @@ import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may be inside of a client: one thread at a time, an agent's too, and no listener twice. */
+@Tag("system")
 @Timeout(120)
 class ClientThreadTest {
     private static final Duration TTL = Duration.ofSeconds(20);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Blocking calls against a gateway whose answers get lost, whose sessions end, and whose fence rises. */
+@Tag("system")
 class FencedWriterTest {
     private static final long FIRST = Token.of(1, 5);
     private static final long SECOND = Token.of(1, 6);

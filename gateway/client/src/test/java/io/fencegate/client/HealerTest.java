@@ -44,10 +44,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Heals at a sequencer whose answers a test has laid ready, blocking and not. */
+@Tag("system")
 class HealerTest {
     private static final long FENCE = TOKEN + 9;
     private static final long PROOF = -99;

@@ -27,10 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client of three scripted members. Attempts outlast the calls, so only the leader search can save a call. */
+@Tag("system")
 class LeaderFailoverTest {
     private static final long CALL_MS = 30_000;
 

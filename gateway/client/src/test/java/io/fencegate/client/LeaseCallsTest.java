@@ -40,10 +40,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Blocking calls to a sequencer whose answers get lost and whose sessions end. */
+@Tag("system")
 class LeaseCallsTest {
     private static final long TOKEN = Token.of(1, 7);
     private static final long OTHER = Token.of(1, 8);

@@ -58,11 +58,13 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What does not block: waits, kept leases and watches, through ended sessions and restarts of what they stand on. */
+@Tag("system")
 @Timeout(120)
 class LeaseLifeTest {
     private static final Duration TTL = Duration.ofSeconds(20);

@@ -33,10 +33,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lease has one holder, its keeper knows what its own client did, and an interrupt leaks none. */
+@Tag("system")
 class LeaseOwnershipTest {
     private static final Duration TTL = Duration.ofHours(1);
 

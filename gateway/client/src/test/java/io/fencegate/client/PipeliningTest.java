@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Offers and polls: many writes under way, what becomes of each, and no garbage. */
+@Tag("system")
 @Tag("jdk")
 class PipeliningTest {
     private static final long FIRST = Token.of(1, 5);

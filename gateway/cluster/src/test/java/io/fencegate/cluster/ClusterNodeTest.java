@@ -35,10 +35,12 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes or one in one process, each launched by itself, with a log budget of one segment. */
+@Tag("system")
 class ClusterNodeTest {
     private static final int MEMBERS = 3;
     private static final int SEGMENT = StorageConfig.SEGMENT_LENGTH_MIN;

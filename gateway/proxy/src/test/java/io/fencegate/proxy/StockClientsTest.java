@@ -22,12 +22,14 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Jedis and Lettuce use real servers through a proxy with TLS and required logins. */
+@Tag("system")
 class StockClientsTest {
     private static final Duration LONG_TTL = Duration.ofMinutes(10);
     private static final String LONG_MS = Long.toString(LONG_TTL.toMillis());

@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TLS from PEM files: key formats, client certificates, reloads, and clients that do not complete a handshake. */
+@Tag("system")
 class TlsTest extends ProxyFixture {
     @TempDir
     Path directory;

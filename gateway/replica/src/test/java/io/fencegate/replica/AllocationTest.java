@@ -14,10 +14,12 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service threads of the leader and the followers do not allocate for writes and reads. */
+@Tag("system")
 class AllocationTest {
     private static final int ROUNDS_MAX = 20;
 

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.MutableInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sessions of dead leaders must not add up to Aeron's limit, which would keep the next leader from the log. */
+@Tag("system")
 class DeadLeaderSessionTest {
     @Test
     void aNewLeaderClosesTheSessionOfItsPredecessor(@TempDir final Path directory) {

@@ -12,10 +12,12 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.FenceLimits;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A name that is marked as kept before its first record stays in the table, and in the list, until it is deleted. */
+@Tag("system")
 class MarkFailoverTest {
     private static final FenceLimits TWO_FENCES = new FenceLimits(2, 1024, 1024);
 

@@ -30,10 +30,12 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Login, seal keys, retention and the disk reserve work on members as on a single gateway. */
+@Tag("system")
 class MemberSettingsTest {
     private static final SealKey OLD_KEY = SealKey.parse("0123456789abcdef0123456789abcdef");
     private static final SealKey NEW_KEY = SealKey.parse("fedcba9876543210fedcba9876543210");

@@ -41,10 +41,12 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member with damaged or outdated files rebuilds them from its peers, without an operator. */
+@Tag("system")
 class RebuildTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int LOG_BUDGET = 4 * MEBIBYTE;

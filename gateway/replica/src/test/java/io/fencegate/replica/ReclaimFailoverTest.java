@@ -14,10 +14,12 @@ import io.fencegate.storage.FenceLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new leader reclaims no fence that is still in use, and continues the replays of reclaimed names. */
+@Tag("system")
 class ReclaimFailoverTest {
     private static final FenceLimits THREE_FENCES = new FenceLimits(3, 1024, 1024);
     private static final byte[] VALUE = {1};

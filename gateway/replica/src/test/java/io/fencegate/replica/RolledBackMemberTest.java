@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose directory is marked as rolled back takes no part in Raft until it has copied the log. */
+@Tag("system")
 class RolledBackMemberTest {
     private static final String ADVICE = "Otherwise import a journal";
     private static final int GRANT = 7;

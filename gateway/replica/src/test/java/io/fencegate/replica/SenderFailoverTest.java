@@ -10,10 +10,12 @@ import io.fencegate.journal.Replay;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every member's journal names the sender of each write, also under a new leader. */
+@Tag("system")
 class SenderFailoverTest {
     @Test
     void aFollowerStoresEachChangeOfSender(@TempDir final Path directory) {

@@ -25,10 +25,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has voted in a later term does not join an older leader, and that leader gives way. */
+@Tag("system")
 class StaleLeaderTest {
     private static final long LATER_TERM = 50;
     private static final int TERMS_VOTED = 10;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * because a node of an older term reports a log of that length, and later loses it. Also the election of a node whose
  * state has diverged, as a lost entry can cause.
  */
+@Tag("system")
 class FalseCommitTest {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();

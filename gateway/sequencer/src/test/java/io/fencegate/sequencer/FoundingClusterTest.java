@@ -24,12 +24,14 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that are set up otherwise than their cluster, in a real one. */
+@Tag("system")
 class FoundingClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long LEADER_TIMEOUT_MS = 20_000;

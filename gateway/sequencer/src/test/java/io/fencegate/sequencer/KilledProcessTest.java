@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real process with a node in it is killed, and another goes on in its directories at once. */
+@Tag("system")
 class KilledProcessTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
 

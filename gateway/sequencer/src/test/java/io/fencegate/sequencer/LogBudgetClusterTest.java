@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log that two nodes keep for a third one that is down, and how that one returns. */
+@Tag("system")
 class LogBudgetClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 1 << 20;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that lose their leader: what was said stands, time stands still meanwhile, and the next one goes on. */
+@Tag("system")
 class LostLeaderTest {
     private static final long DAN = 0xD000_0000_0000_0004L;
     private static final long TTL_MS = 60_000;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Directories are put back to a snapshot that was taken while all nodes were stopped, between two grants. */
+@Tag("system")
 class RolledBackNodeTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BUDGET = 64 << 20;

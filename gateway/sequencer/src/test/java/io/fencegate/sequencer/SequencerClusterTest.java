@@ -16,10 +16,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole sequencer in one process, as {@code fencegate up} hosts it. */
+@Tag("system")
 class SequencerClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long LEADER_TIMEOUT_MS = 30_000;

@@ -32,10 +32,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops one node, in good order and otherwise. */
+@Tag("system")
 class SequencerNodeTest {
     @TempDir
     private Path directory;

@@ -24,10 +24,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every command and answer once through a real cluster of one node. The tests share it, each with its own names. */
+@Tag("system")
 class SingleNodeTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BOB = 0xB000_0000_0000_0002L;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who connects says where it listens, before anybody knows who it is. */
+@Tag("system")
 class StrangersTest {
     private static final int CONNECTS = 20;
 

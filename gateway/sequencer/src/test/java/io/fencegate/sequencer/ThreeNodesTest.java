@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster of three keeps while its nodes come and go. */
+@Tag("system")
 class ThreeNodesTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BOB = 0xB000_0000_0000_0002L;

@@ -35,10 +35,12 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Offsets, conditional writes, batches and trims in both APIs, against a real gateway. */
+@Tag("system")
 @Timeout(180)
 class OffsetWritesTest {
     private static final byte[] RECORD = "record".getBytes(UTF_8);

@@ -10,10 +10,12 @@ import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Param;
 
 /** A benchmark measures the size that the command line asked for: nobody but JMH assigns it. */
+@Tag("system")
 class ParamTest {
     private static final String GENERATED = ".jmh_generated";
 

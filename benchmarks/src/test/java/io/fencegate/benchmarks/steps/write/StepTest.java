@@ -18,11 +18,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /** The steps are the benchmarks, no more and no fewer, and what fails is told as failed. */
+@Tag("system")
 class StepTest {
     @TempDir
     private Path directory;

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package: what dpkg reads in it, and how it comes and goes, in a throw-away copy of this machine. */
+@Tag("system")
 @Timeout(300)
 class DebianPackageIT {
     private static final int CANNOT_BE_MADE = 77;

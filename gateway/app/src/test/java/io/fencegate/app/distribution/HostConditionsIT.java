@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unpacked tar.gz on hosts with IPv6, noexec mounts, mounted secrets and oddly named directories. */
+@Tag("system")
 @Timeout(300)
 class HostConditionsIT {
     private static final String PRELUDE = """

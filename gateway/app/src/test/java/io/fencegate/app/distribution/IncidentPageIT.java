@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code docs/incident.md} in a shell, with the distribution. */
+@Tag("system")
 class IncidentPageIT {
     private static final long STEP_TIMEOUT_SECONDS = 120;
 

@@ -33,11 +33,13 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the ledger of docs/logs.md, unchanged, as three processes against the distribution with a replicated gateway. */
+@Tag("system")
 class LedgerIT {
     private static final int MEMBERS = 3;
     private static final int PORTS_PER_SERVER = 10;

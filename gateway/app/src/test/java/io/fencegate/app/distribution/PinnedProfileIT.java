@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pinned profile from an unpacked tar.gz, used by other processes. */
+@Tag("system")
 @Tag("jdk")
 @Timeout(600)
 class PinnedProfileIT {

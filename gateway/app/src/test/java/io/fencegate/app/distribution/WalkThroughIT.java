@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The walk-through, word by word, from the tar.gz in an empty folder, without Maven on the PATH. */
+@Tag("system")
 class WalkThroughIT {
     /** The ports of the sample: five a node, one after the other, and two of the gateway. */
     private static final int PORT_BASE = 13_110;

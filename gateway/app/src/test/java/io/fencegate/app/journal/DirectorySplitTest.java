@@ -29,10 +29,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of a split, on journals that hold only fences. */
+@Tag("system")
 class DirectorySplitTest {
     private static final int NAMES = 12;
 

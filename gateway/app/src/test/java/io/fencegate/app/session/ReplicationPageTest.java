@@ -8,11 +8,13 @@ import io.fencegate.testsupport.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the session in {@code docs/replication.md}, and then the page's other commands on the cluster that it leaves. */
+@Tag("system")
 @Timeout(300)
 class ReplicationPageTest {
     private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs", "replication.md");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs every command of {@code docs/tour.md} against a system of its own, and compares what they print with the page. With
  * {@code -Dsession.renew=true} it writes the page anew instead.
  */
+@Tag("system")
 @Timeout(300)
 class SessionTest {
     private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs", "tour.md");

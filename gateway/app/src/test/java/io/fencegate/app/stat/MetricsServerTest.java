@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What Prometheus is served of the roles that run. */
+@Tag("system")
 @Timeout(60)
 class MetricsServerTest {
     private final ServerStats gateway = new ServerStats("gateway", "");

@@ -33,10 +33,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How init, gateway and up replace a journal, with real directories and the sequencer's rules without a network. */
+@Tag("system")
 class ReplacementTest {
     private static final Duration WAIT = Duration.ofSeconds(5);
     private static final long LATE_FENCE = 1000;

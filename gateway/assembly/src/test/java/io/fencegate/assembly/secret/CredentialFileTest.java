@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file of credentials that changes while a sequencer runs, for the better and for the worse. */
+@Tag("system")
 class CredentialFileTest {
     @TempDir
     private Path directory;

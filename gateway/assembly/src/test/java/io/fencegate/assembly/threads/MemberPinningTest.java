@@ -35,10 +35,12 @@ import java.util.stream.Collectors;
 import net.openhft.affinity.Affinity;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members in this process, and the affinities that the kernel reports for their threads. */
+@Tag("system")
 class MemberPinningTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 

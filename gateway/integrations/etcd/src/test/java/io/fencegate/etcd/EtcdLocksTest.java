@@ -37,10 +37,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, against the {@code etcd} on the path. Without one it is skipped. */
+@Tag("system")
 class EtcdLocksTest extends LockServiceContract {
     private static final GetOption PREFIX = GetOption.builder().isPrefix(true).build();
     private static final String WATCHERS = "etcd_debugging_mvcc_watcher_total";

@@ -20,10 +20,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The meters of a connection to embedded servers. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class FencegateMetricsTest {
     private static final byte[] RECORD = {1};

@@ -32,10 +32,12 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The provider under ShedLock's executor, as two instances of an application. */
+@Tag("system")
 @Timeout(120)
 class FencegateLockProviderTest {
     private static final Duration HOUR = Duration.ofHours(1);

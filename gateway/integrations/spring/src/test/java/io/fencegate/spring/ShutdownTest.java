@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.DisposableBean;
@@ -36,6 +37,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /** Work that ignores interrupts keeps its lock and its beans while a context stops. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class ShutdownTest {
     private static final byte[] PAYLOAD = {1};

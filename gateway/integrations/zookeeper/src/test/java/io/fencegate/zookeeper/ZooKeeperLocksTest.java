@@ -35,10 +35,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, against a ZooKeeper server in this process. */
+@Tag("system")
 class ZooKeeperLocksTest extends LockServiceContract {
     private static final int TICK_MS = 500;
     private static final int CONNECT_MS = 20_000;

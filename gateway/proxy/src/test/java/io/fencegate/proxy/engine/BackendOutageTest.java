@@ -22,10 +22,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backend while its servers stop and start. */
+@Tag("system")
 class BackendOutageTest {
     private static final long ANY = Caller.ANY_OFFSET;
     private static final long TTL_MS = TestConnection.TTL_MS;

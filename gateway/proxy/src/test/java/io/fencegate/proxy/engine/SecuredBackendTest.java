@@ -23,10 +23,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backend whose servers require logins, have few fences, and lack one partition. */
+@Tag("system")
 class SecuredBackendTest {
     private static final String SECRET = "correct horse battery";
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * for each record, and beside it what each one says. Nodes must load it, and write it to the byte; who changes the format changes its version, too. Torn or
  * altered anywhere it is refused.
  */
+@Tag("system")
 final class GoldenSnapshotTest {
     private static final String FILE = "/golden/snapshot.hex";
     private static final String TOLD = "/golden/snapshot.txt";

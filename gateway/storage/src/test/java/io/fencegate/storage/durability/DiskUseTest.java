@@ -26,12 +26,14 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The whole journal directory stays near the retention limit plus the live data, however long holders write and trim. */
+@Tag("system")
 class DiskUseTest implements CheckpointCounters, IndexListener {
     private static final long LIMIT = 24 << 20;
     private static final long SEGMENT_LENGTH = 3 << 19;

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Offsets, batches and trims at a real gateway with the shortest segments. */
+@Tag("system")
 class BatchWireTest {
     private static final int LONGEST = WireLimits.PAYLOAD_LENGTH_MAX;
 

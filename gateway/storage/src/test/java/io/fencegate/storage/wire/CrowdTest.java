@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients in their hundreds: whoever writes goes on meanwhile, and what they took comes back when they are gone. */
+@Tag("system")
 class CrowdTest {
     private static final int OVER_IPC = 1_000;
     private static final int OVER_UDP = 200;

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that leave without reading what they were told: the media driver keeps no log for them. */
+@Tag("system")
 class DepartureTest {
     private static final int ROUNDS = 10;
     private static final int READS = 60;

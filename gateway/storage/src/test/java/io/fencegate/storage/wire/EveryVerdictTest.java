@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One story that meets every verdict, told over shared memory, and over UDP through a media driver in its own process. */
+@Tag("system")
 class EveryVerdictTest {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
 

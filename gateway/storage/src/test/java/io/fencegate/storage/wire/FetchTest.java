@@ -21,10 +21,12 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fetches and lists over the wire. */
+@Tag("system")
 class FetchTest {
     private static final Consumer<FetchEncoder> WAITING = fetch -> fetch.waitMs(Integer.MAX_VALUE);
 

@@ -17,10 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway whose keys are replaced while it serves. */
+@Tag("system")
 class KeysTest {
     private static final SealKey ONE = SealKey.parse("000102030405060708090a0b0c0d0e0f");
     private static final SealKey TWO = SealKey.parse("101112131415161718191a1b1c1d1e1f");

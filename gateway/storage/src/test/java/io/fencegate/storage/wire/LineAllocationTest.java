@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After warm-up the line makes no garbage: counted on its own thread, with everything real. */
+@Tag("system")
 @Tag("jdk")
 class LineAllocationTest {
     private static final boolean IS_FULL = Boolean.getBoolean("tests.full");

@@ -22,10 +22,12 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent that admits clients, turn by turn in time that is moved by hand: what comes to the line, and when. */
+@Tag("system")
 class LoginByHandTest {
     @TempDir
     Path directory;

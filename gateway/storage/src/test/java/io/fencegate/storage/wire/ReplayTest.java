@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays over the wire: what was accepted comes back in order, and whoever reads harms nobody who writes. */
+@Tag("system")
 class ReplayTest {
     private static final int RECORDS = 10_000;
     private static final int REQUEST_LENGTH = 8 + 33 + 2 + "orders".length();

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A gateway that shares its cores falls asleep, and every kind of work wakes whom it needs: no clock does it here. */
+@Tag("system")
 class SleepTest {
     private static final Set<String> ON_DEMAND = Set.of(
             SyncAgent.FENCES_ROLE_NAME,

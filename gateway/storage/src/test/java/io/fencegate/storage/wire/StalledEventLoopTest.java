@@ -10,10 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The request log of a client that has left stays mapped for as long as the event loop may be reading it. */
+@Tag("system")
 class StalledEventLoopTest {
     private static final long STALL_NS = Aeron.Configuration.RESOURCE_LINGER_DURATION_DEFAULT_NS * 3 / 2;
 

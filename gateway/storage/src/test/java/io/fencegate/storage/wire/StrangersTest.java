@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Garbage, strangers and clients that do not listen: each is answered or dropped, and nobody else notices. */
+@Tag("system")
 class StrangersTest {
     private static final SessionLimits IMPATIENT = new SessionLimits(4, 8, 30_000_000_000L, 2_000_000_000L, 2);
 

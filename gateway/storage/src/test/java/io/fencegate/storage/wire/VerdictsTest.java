@@ -26,12 +26,14 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a real gateway answers, and what each answer tells. */
+@Tag("system")
 class VerdictsTest {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
 

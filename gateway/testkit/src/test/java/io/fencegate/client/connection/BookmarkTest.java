@@ -26,11 +26,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads and follows that resume from a bookmark or a returned offset, against a real gateway. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class BookmarkTest {
     @Test

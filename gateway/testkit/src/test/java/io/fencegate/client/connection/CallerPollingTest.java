@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Callers that poll for themselves and for each other leave no result behind when they stop. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class CallerPollingTest {
     private static final int THREADS = 16;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One connection with very many locks. */
+@Tag("system")
 class CapacityTest {
     private static final int LOCKS_MAX = 65_536;
 

@@ -13,9 +13,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A thousand threads share a hundred locks over one connection while the sequencer loses its leader. */
+@Tag("system")
 class ContentionTest {
     private static final int THREADS = 1_000;
     private static final int LOCKS = 100;

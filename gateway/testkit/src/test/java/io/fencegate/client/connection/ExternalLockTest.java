@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Locks from a lock service that issues the tokens which the test gives it. */
+@Tag("system")
 class ExternalLockTest {
     private final BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
     private final AtomicInteger open = new AtomicInteger();

@@ -24,10 +24,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The lock that belongs to no thread. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class FencedMutexTest {
     private static final Duration HOUR = Duration.ofHours(1);

@@ -17,10 +17,12 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A follower's sleeps here outlast the test's timeout, so one lost wake-up fails it. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class FetchSignalTest {
     private static final long FOREVER_MS = 3_600_000;

@@ -35,10 +35,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Reads from an offset, follows and listings against a real gateway. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class FollowTest {
     @Test

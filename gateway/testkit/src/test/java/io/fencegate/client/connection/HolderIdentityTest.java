@@ -16,10 +16,12 @@ import io.fencegate.testkit.FencegateExtension;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Labels through the Java API, against real servers. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class HolderIdentityTest {
     private static final Duration TTL = Duration.ofMinutes(2);

@@ -28,11 +28,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A connection in an application that starts early, fills its heap or is unloaded. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class HostProcessTest {
     @TempDir

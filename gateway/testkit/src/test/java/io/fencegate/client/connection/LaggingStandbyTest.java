@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby that cannot catch up leaves the lock to one that can. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class LaggingStandbyTest {
     private static final Duration WAIT = Duration.ofSeconds(20);

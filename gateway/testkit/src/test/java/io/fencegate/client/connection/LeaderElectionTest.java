@@ -27,10 +27,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Elections against real servers. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class LeaderElectionTest {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();

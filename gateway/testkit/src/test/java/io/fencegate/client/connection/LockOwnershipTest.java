@@ -17,10 +17,12 @@ import io.fencegate.testsupport.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A reentrant lock whose holds leave their thread, or are never given up. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class LockOwnershipTest {
 

@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Minimum hold times, and leases without renewal. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class MinimumHoldTest {
     private static final Duration SECOND = Duration.ofSeconds(1);

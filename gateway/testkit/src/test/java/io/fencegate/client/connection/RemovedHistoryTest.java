@@ -23,9 +23,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader that has missed no record goes on, whatever trims and retention have removed. */
+@Tag("system")
 class RemovedHistoryTest {
     private static EmbeddedFencegate kit;
     private static FencegateConnection gate;

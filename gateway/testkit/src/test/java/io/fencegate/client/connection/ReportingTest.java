@@ -24,10 +24,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a connection logs, and what it reports to listeners and callers. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class ReportingTest {
     private final BlockingQueue<ConnectionState> states = new LinkedBlockingQueue<>();

@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A scheduled job runs once, and does run, whatever happens to its connection. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class ScheduledJobTest {
     private static final Duration BRIEF = Duration.ofMillis(200);

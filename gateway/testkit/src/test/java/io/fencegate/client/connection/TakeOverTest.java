@@ -41,10 +41,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Replicated logs against a real gateway. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class TakeOverTest {
     private final Entries first = new Entries();

@@ -23,10 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A write's failure that no call or future has shown is thrown by the next write, flush or close. */
+@Tag("system")
 @ExtendWith(FencegateExtension.class)
 class UnseenFailureTest {
     private static final byte[] RECORD = bytes("a");

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The first two tests are one: with a token that is a bare counter, the same story does not heal. Such a counter has no
  * term that a proof could raise, so the sequencer goes on below the fence.
  */
+@Tag("system")
 class AmnesiaTest {
     private static final Duration TTL = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofMillis(200);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The two tests are one: with a token that is a bare counter, the same story issues one token to two clients.
  */
+@Tag("system")
 class LostGrantTest {
     @TempDir
     private Path directory;

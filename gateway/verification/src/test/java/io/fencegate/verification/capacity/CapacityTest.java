@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of {@code chaos capacity}: work is counted, times are not asserted. */
+@Tag("system")
 final class CapacityTest {
     /** Ends of leases after which a tick leaves the rest to the next one. */
     private static final long WORK_PER_TICK = 1_000;

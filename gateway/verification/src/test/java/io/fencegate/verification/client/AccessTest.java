@@ -43,10 +43,12 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let in, and who may do what, between the client library and a real sequencer. */
+@Tag("system")
 class AccessTest {
     private static final Duration TTL = Duration.ofMinutes(2);
     private static final int SECONDS_MAX = 30;

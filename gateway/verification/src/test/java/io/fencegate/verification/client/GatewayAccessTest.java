@@ -35,10 +35,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client library at a real gateway that has credentials: it logs in by itself, as often as it comes. */
+@Tag("system")
 class GatewayAccessTest {
     private static final String SECRET = "a secret of theirs";
     private static final Principal BOB = new Principal("bob");

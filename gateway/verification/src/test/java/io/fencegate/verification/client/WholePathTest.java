@@ -49,10 +49,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client's calls against a real sequencer and a real gateway, each with a media driver of its own. */
+@Tag("system")
 class WholePathTest {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
     private static final Duration TTL = Duration.ofMinutes(2);

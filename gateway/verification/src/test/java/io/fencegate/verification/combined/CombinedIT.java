@@ -10,11 +10,13 @@ import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.network.host.Network;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code chaos combined}: its short round, or a round of random steps with {@code -Pfull}. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class CombinedIT {
     @Test

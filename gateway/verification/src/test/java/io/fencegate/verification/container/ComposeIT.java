@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Has Compose resolve the Compose file, and runs its services in one network namespace, each on an address of its own. */
+@Tag("system")
 @Timeout(1800)
 final class ComposeIT {
     private static final String REDIS =

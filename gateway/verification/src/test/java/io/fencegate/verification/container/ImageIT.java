@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the image, and runs it in namespaces. */
+@Tag("system")
 @Timeout(600)
 final class ImageIT {
     private static final String BUILD = Image.SOURCES.resolve("build-image").toString();

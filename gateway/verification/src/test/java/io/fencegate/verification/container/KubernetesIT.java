@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the chart through a real API server, in a namespace that enforces the restricted Pod Security level. */
+@Tag("system")
 @Timeout(600)
 final class KubernetesIT {
     private static final ControlPlane CONTROL_PLANE = new ControlPlane();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each planted fault is found, and called by the property that it breaks; the same worlds without it are sound. What is
  * found, and how soon, is written to {@code target/controls.md}.
  */
+@Tag("system")
 class ControlsTest {
     private static final List<Finding> FINDINGS = new ArrayList<>();
     private static final Set<String> SOUND = new HashSet<>();

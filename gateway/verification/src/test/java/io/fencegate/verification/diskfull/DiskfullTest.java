@@ -7,11 +7,13 @@ import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code chaos diskfull}, as it is. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class DiskfullTest {
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The short form of {@code chaos flips}. */
+@Tag("system")
 class FlipsTest {
     private static final long SEED = 4711;
     private static final int PLACES = TestForm.IS_FULL ? 250 : 80;

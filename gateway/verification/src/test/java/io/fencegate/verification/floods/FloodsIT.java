@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * The short form of {@code chaos floods}: verdicts, journal and memory, and a neighbour that is not starved. It runs behind all
  * other tests, and alone: what they begin or end between two blocks would be taken for the flood's doing.
  */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class FloodsIT {
     private static final List<Flood> FLOODS = TestForm.IS_FULL ? List.of(Flood.values()) : List.of(Flood.GARBAGE);

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The short form of {@code chaos kills}. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class KillsTest {
     private static final long SEED = 2;

@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The model in {@code gateway/verification/model} holds what it says in every state of these bounds, and holds it no more as
  * soon as one rule is left out. TLC looks at two of them at a time.
  */
+@Tag("system")
 class ModelTest {
     static final String MODULE = "CheckFencing";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(3);

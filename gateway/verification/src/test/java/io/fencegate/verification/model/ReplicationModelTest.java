@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The invariants of {@code Replication.tla} hold within these bounds, and each rule is needed for one of them. */
+@Tag("system")
 class ReplicationModelTest {
     private static final String MODULE = "Replication";
     private static final String INVARIANTS = "NothingLost OnMajority OnceAndFenced Linearizable JournalsAgree";

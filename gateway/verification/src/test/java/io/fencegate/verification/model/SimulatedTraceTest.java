@@ -22,11 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the shipped state machines do in the simulator is a behaviour of the model: code and model cannot drift apart. */
+@Tag("system")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SimulatedTraceTest {
     private static final long SEEDS = TestForm.IS_FULL ? 6 : 2;

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLC's process does not outlive its call, and what is no configuration is no success. */
+@Tag("system")
 class TlcTest {
     private static final String MODULE = "CheckFencing";
     private static final String MANY_STATES = Configuration.of(Durability.DISK, new Bounds(2, 2, 2, 2, 2, 2));

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code chaos network} with three members: a few faults, or every kind with {@code -Pfull}. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class NetworkIT {
     private static final List<String> SHORT_FORM = List.of(

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * class that could call anybody (the JDK itself may load one, to compare types). The flag that switches the call off is
  * left out here: without the jar it is not needed.
  */
+@Tag("system")
 @Tag("jdk")
 class NoTelephoneTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));

@@ -9,11 +9,13 @@ import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Both clusters, the proxy and the clients behind WireGuard, as docs/security.md sets it up. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class WireGuardIT {
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@code chaos chart}. The system property {@code release.ba6cda11} may name a built checkout of that commit. */
+@Tag("system")
 @Timeout(value = 14, unit = TimeUnit.MINUTES)
 class ChartIT {
     @Test

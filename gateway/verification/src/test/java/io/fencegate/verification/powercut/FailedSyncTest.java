@@ -40,6 +40,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Restarts on ext4 after a write to the disk has failed. The page cache then has data that the disk lacks, and no later
  * sync reports that.
  */
+@Tag("system")
 class FailedSyncTest {
     private static final int FRAME_HEADER_LENGTH = 32;
     private static final int PATTERN_LENGTH = 24;

@@ -10,11 +10,13 @@ import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code chaos powercut}. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class PowercutTest {
     private static final Pattern LOST = Pattern.compile("durability=(\\w+) .*acknowledged=(\\d+) lost=(\\d+)");

@@ -13,11 +13,13 @@ import io.fencegate.verification.harness.load.Workload;
 import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A disk that tells of a real I/O error when it is to flush: nothing is tried again. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class WornDiskTest {
     @Test

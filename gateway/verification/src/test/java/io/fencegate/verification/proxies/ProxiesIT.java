@@ -10,11 +10,13 @@ import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.network.host.Network;
 import io.fencegate.verification.network.log.Coverage;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code chaos proxies}: a pause and a kill, or every fault twice on a replicated gateway with {@code -Pfull}. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class ProxiesIT {
     @Test

@@ -16,10 +16,12 @@ import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Every property holds for a replicated gateway, in runs that reach the schedules in which Aeron loses entries. */
+@Tag("system")
 class ReplicatedSimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 300;
     private static final long TIME_MAX_MS = 240_000;

@@ -13,11 +13,13 @@ import io.fencegate.verification.simulator.plan.RollbackPlans;
 import io.fencegate.verification.simulator.seeds.BreachReport;
 import io.fencegate.verification.simulator.seeds.SeedRun;
 import io.fencegate.verification.simulator.world.FaultKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway that checks in keeps its guarantees while its directory and the sequencer are rolled back. */
+@Tag("system")
 class RollbackSimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 150;
     private static final long SEEDS_REPLICATED = TestForm.IS_FULL ? 300 : 30;

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** What release e52a50a0 stored, as {@code released/e52a50a0/record-data} describes, opens whole and goes on working. */
+@Tag("system")
 class ReleasedLogSamplesTest extends ReleasedSamples {
     private static final List<String> MEMBERS = List.of("node0", "node1", "node2");
 

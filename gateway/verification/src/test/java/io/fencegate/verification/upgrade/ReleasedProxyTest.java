@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.yaml.snakeyaml.Yaml;
  * The proxy gives the replies that {@code released/e52a50a0/record-proxy} recorded. It may add commands, optional
  * arguments, keys of maps and lines of INFO, and may change the text after an error's verdict.
  */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class ReleasedProxyTest {
     private static final List<String> FIRST_KEYS_OF_MAPS = List.of("$server", "$resource");

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What release ba6cda11 stored, as {@code released/ba6cda11/record-data} describes, opens whole and goes on working. */
+@Tag("system")
 class ReleasedSamplesTest extends ReleasedSamples {
     ReleasedSamplesTest() {
         super("ba6cda11", 4);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.testkit.EmbeddedFencegate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -18,6 +19,7 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** No other source of the URL outranks the embedded server. */
+@Tag("system")
 @SpringJUnitConfig
 @DirtiesContext
 @TestPropertySource(properties = "fencegate.url=inlined")

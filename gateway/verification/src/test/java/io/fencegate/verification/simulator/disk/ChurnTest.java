@@ -7,10 +7,12 @@ import io.fencegate.verification.TestForm;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Reclaiming and deleting keep S3, S4, S5 and marks through kills and power losses, and leave an intact journal. */
+@Tag("system")
 class ChurnTest {
     private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 500;
 

@@ -7,9 +7,11 @@ import io.fencegate.verification.story.Story;
 import io.fencegate.verification.story.StoryPlayer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every story that the simulated world can play, played there: whatever its delays are, it is true. */
+@Tag("system")
 final class SimulatorStoryTest {
     private static final int SEEDS = 10;
 
