@@ -40,7 +40,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         final String command = invalid.getCommandLine().getCommandSpec().qualifiedName(" ");
         return report(
                 ExitCode.USAGE,
-                withRange(FailureText.oneLine(invalid.getMessage())) + suggestion(invalid) + "; see: " + command + " --help",
+                withRange(FailureText.oneLine(invalid.getMessage())) + suggestion(invalid) + "; see: " + command
+                        + " --help",
                 null,
                 wantsJson(Arrays.asList(args)));
     }

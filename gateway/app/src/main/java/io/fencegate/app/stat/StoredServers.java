@@ -41,8 +41,8 @@ final class StoredServers {
                 .filter(id -> Files.isDirectory(GatewayDirectory.member(directory, id)))
                 .mapToObj(id -> ServerHealth.gone("gateway", (name.isEmpty() ? "" : name + "/") + "node" + id))
                 .toList();
-        final boolean hasJournal =
-                DataDirectory.hadJournal(directory) || Files.isDirectory(DataDirectory.journalOf(configuration, directory));
+        final boolean hasJournal = DataDirectory.hadJournal(directory)
+                || Files.isDirectory(DataDirectory.journalOf(configuration, directory));
         return members.isEmpty() && hasJournal
                 ? List.of(ServerHealth.gone("gateway", name), ServerHealth.gone("driver", name))
                 : members;

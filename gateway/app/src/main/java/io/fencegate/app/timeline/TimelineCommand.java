@@ -176,7 +176,8 @@ public final class TimelineCommand implements Callable<Integer> {
             }
         } catch (final IOException failed) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + FailureText.reason(failed));
+                    ExitCode.USAGE,
+                    "cannot write the timeline: file=" + file + " reason=" + FailureText.reason(failed));
         }
     }
 }

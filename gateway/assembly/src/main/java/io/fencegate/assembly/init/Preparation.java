@@ -148,7 +148,8 @@ public final class Preparation {
         } catch (final UncheckedIOException unusable) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot use the journal directory: dir=" + site.journal() + " reason=" + FailureText.describe(unusable)
+                    "cannot use the journal directory: dir=" + site.journal() + " reason="
+                            + FailureText.describe(unusable)
                             + "; make sure that it is a writable directory with free space");
         }
     }

@@ -81,7 +81,9 @@ final class RefusalText {
         return refusal(
                 objection.name(),
                 problemOf(objection) + ": " + own(site)
-                        + (known == null ? "; the sequencer found that earlier" : "; registered: " + EntryText.toText(known))
+                        + (known == null
+                                ? "; the sequencer found that earlier"
+                                : "; registered: " + EntryText.toText(known))
                         + ". " + remedy(site, objection, finding.server().journal(), known),
                 known);
     }

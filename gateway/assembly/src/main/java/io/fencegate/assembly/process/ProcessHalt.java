@@ -60,7 +60,8 @@ public final class ProcessHalt {
     public static void halt(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {
             try {
-                logErrorsAndReason("stopped: " + where + " exit=" + exitCode.code() + " " + FailureText.describe(failure));
+                logErrorsAndReason(
+                        "stopped: " + where + " exit=" + exitCode.code() + " " + FailureText.describe(failure));
                 if (exitCode == ExitCode.LOST) {
                     ON_DRIVER_LOST.forEach(Runnable::run);
                 }

@@ -86,8 +86,8 @@ public final class LocalGateways {
         }
         requireNoSettingOfOne(configuration);
         final boolean hasRestored = IntStream.range(0, count)
-                .anyMatch(index ->
-                        Files.exists(DataDirectory.journalOf(configuration, PartitionDirectories.of(directory, index))));
+                .anyMatch(index -> Files.exists(
+                        DataDirectory.journalOf(configuration, PartitionDirectories.of(directory, index))));
         final boolean isNew = !hasRestored
                 && !DataDirectory.hadJournal(directory)
                 && Files.notExists(DataDirectory.sequencer(directory));
