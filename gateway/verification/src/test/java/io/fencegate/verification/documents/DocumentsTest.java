@@ -79,6 +79,9 @@ class DocumentsTest {
         try (Stream<Path> poms = Files.walk(ROOT, 4)) {
             return poms.filter(file -> file.endsWith("pom.xml"))
                     .filter(file -> !file.toString().contains("/target/"))
+                    .filter(file -> !file.startsWith(ROOT.resolve(".ci")))
+                    .filter(file -> !file.startsWith(ROOT.resolve("benchmarks/peers")))
+                    .filter(file -> !file.startsWith(ROOT.resolve("docs/examples/spring")))
                     .map(Path::getParent)
                     .filter(module -> !module.equals(ROOT))
                     .toList();
