@@ -3,7 +3,7 @@ package io.fencegate.verification;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Chooses between a test's short form, which {@code mvn verify} runs, and its long form, for {@code -Pfull}. */
+/** Chooses between a test's short form and its long form, which {@code -Pfull} runs. */
 public final class TestForm {
     /** Whether long forms run. */
     public static final boolean IS_FULL = Boolean.getBoolean("tests.full");
