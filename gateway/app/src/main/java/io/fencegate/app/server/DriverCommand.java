@@ -1,15 +1,12 @@
 package io.fencegate.app.server;
 
+import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.Configuration;
-import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.threads.Pinning;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code fencegate driver}: runs an Aeron media driver. */
@@ -40,10 +37,6 @@ public final class DriverCommand extends ServerCommand {
     @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
-        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
-        final String aeronDirectory =
-                Drivers.launch(configuration, directory, components).aeronDirectoryName();
-        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
-        return new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
+        return new Deployment(configuration, directory, terminal(), components).startDriver();
     }
 }

@@ -1,30 +1,14 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.NodeChoice;
+import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.GatewayDirectory;
-import io.fencegate.assembly.directory.PartitionDirectories;
 import io.fencegate.assembly.directory.ServerEndpoints;
-import io.fencegate.assembly.driver.DriverFiles;
-import io.fencegate.assembly.driver.Drivers;
-import io.fencegate.assembly.init.StartChecks;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.role.GatewayMembers;
-import io.fencegate.assembly.role.Gateways;
-import io.fencegate.assembly.role.OwnAddress;
-import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.assembly.threads.Pinning;
-import io.fencegate.journal.Floor;
-import io.fencegate.storage.Gateway;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,52 +61,11 @@ public final class GatewayCommand extends ServerCommand {
     @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
-        PartitionDirectories.requireOneGateway(directory);
-        if (node != null) {
-            final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
-            final GatewayMembers member = GatewayMembers.one(
-                    OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, index, components),
-                    directory,
-                    terminal(),
-                    index);
-            final Optional<Pinning> pinning = Pinning.ofMember(configuration, index);
-            final StartChecks checks = checks(configuration, components);
-            final String channel = member.launch(
-                    SealKeyFile.configured(configuration),
-                    floor.floor(configuration),
-                    checks,
-                    Pinning.placement(pinning),
-                    components);
-            checks.startReports();
-            pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
-            return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
+        final Deployment deployment = new Deployment(configuration, directory, terminal(), components);
+        if (node == null) {
+            return deployment.startGateway(floor.floor(configuration), checkWait.duration());
         }
-        if (Settings.isReplicated(configuration)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "a replicated gateway runs one process for each member; pass --node I,"
-                            + " or run all members here with: fencegate up --gateways 3");
-        }
-        GatewayDirectory.requireSingle(directory);
-        final Optional<Pinning> pinning = Pinning.ofSingle(configuration);
-        final String aeronDirectory =
-                Drivers.directory(configuration, directory).toString();
-        final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
-        final StartChecks checks = checks(configuration, components);
-        final Floor checked = checks.beforeStart(configuration, directory, List.of(), floor.floor(configuration));
-        final Gateway gateway =
-                Gateways.launch(configuration, directory, aeronDirectory, keys, checked, terminal(), components);
-        checks.onStarted(configuration, directory, OptionalInt.empty(), gateway::position, gateway::fenceHighest);
-        Gateways.report(gateway, configuration, keys.isPresent(), terminal());
-        checks.startReports();
-        DriverFiles.watchShared(Path.of(aeronDirectory), components);
-        pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
-        return new ServerEndpoints()
-                .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
-                .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
-    }
-
-    private StartChecks checks(final Configuration configuration, final Components components) {
-        return components.add(StartChecks.ofGateway(configuration, checkWait.duration(), terminal()));
+        final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
+        return deployment.startMember(index, floor.floor(configuration), checkWait.duration());
     }
 }

@@ -1,22 +1,15 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.NodeChoice;
+import io.fencegate.assembly.Deployment;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.assembly.role.OwnAddress;
-import io.fencegate.assembly.role.Sequencers;
-import io.fencegate.assembly.secret.Admissions;
-import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.assembly.threads.Pinning;
-import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,23 +53,9 @@ public final class SequencerCommand extends ServerCommand {
     @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
-        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
-        final Path own = DataDirectory.sequencer(directory);
-        final SealKey.Source keys = SealKeyFile.configured(configuration)
-                .<SealKey.Source>map(file -> file::all)
-                .orElseGet(SealKey.Source::of);
-        final Admission admission = Admissions.ofSequencer(configuration, terminal());
-        final String endpoints;
-        if (node == null) {
-            endpoints = Sequencers.launch(configuration, own, keys, admission, components);
-        } else {
-            final int index = node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal());
-            final Configuration bound =
-                    OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, index, components);
-            endpoints = Sequencers.launchNode(bound, index, own, keys, admission, components);
-        }
-        Admissions.report(admission, terminal());
-        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
-        return new ServerEndpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
+        final OptionalInt index = node == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(node.index(configuration, Settings.SEQUENCER_MEMBERS, terminal()));
+        return new Deployment(configuration, directory, terminal(), components).startSequencer(index);
     }
 }

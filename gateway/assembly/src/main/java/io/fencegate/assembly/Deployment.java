@@ -1,0 +1,245 @@
+package io.fencegate.assembly;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.directory.PartitionDirectories;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.driver.DriverFiles;
+import io.fencegate.assembly.driver.Drivers;
+import io.fencegate.assembly.init.StartChecks;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.GatewayMembers;
+import io.fencegate.assembly.role.Gateways;
+import io.fencegate.assembly.role.LocalGateways;
+import io.fencegate.assembly.role.OwnAddress;
+import io.fencegate.assembly.role.Sequencers;
+import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.threads.Pinning;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.journal.Floor;
+import io.fencegate.sequencer.login.Admission;
+import io.fencegate.storage.Gateway;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The servers of one process: a role, or a combination of roles. Each {@code start} method returns once its servers are
+ * ready, with the client settings that reach them. If it throws a {@link CommandException}, what it has started stays
+ * in the {@link Components}. Closing those stops the servers in reverse order.
+ *
+ * <p>Runs on the main thread.
+ */
+public final class Deployment {
+    private final Configuration configuration;
+    private final Path directory;
+    private final Terminal terminal;
+    private final Components components;
+
+    /** Starts a proxy in front of the servers of this process. The proxy's module is no dependency of this one. */
+    @FunctionalInterface
+    public interface ProxyLauncher {
+        /** Starts the proxy, adds it to the components, and returns its address as {@code host:port}. */
+        String launch(ServerEndpoints servers);
+    }
+
+    /**
+     * Starts nothing.
+     *
+     * @param directory the data directory
+     * @param terminal receives the servers' notices
+     * @param components receives everything that is started
+     */
+    public Deployment(
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final Components components) {
+        this.configuration = configuration;
+        this.directory = directory;
+        this.terminal = terminal;
+        this.components = components;
+    }
+
+    /** Starts the media driver that a single gateway shares with its clients on this host. */
+    public ServerEndpoints startDriver() {
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
+        final ServerEndpoints endpoints = new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, launchDriver());
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal::printNotice);
+        return endpoints;
+    }
+
+    /**
+     * Starts a sequencer.
+     *
+     * @param node the index in {@code sequencer.members} of the one node that runs here; empty to run all of them
+     */
+    public ServerEndpoints startSequencer(final OptionalInt node) {
+        // 1. Validate the cores, and find the seal keys and logins.
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
+        final Path state = DataDirectory.sequencer(directory);
+        final SealKey.Source keys = SealKeyFile.configured(configuration)
+                .<SealKey.Source>map(file -> file::all)
+                .orElseGet(SealKey.Source::of);
+        final Admission admission = Admissions.ofSequencer(configuration, terminal);
+
+        // 2. Start the nodes, each with its own media driver.
+        final String ingress;
+        if (node.isEmpty()) {
+            ingress = Sequencers.launch(configuration, state, keys, admission, components);
+        } else {
+            final Configuration bound =
+                    OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, node.getAsInt(), components);
+            ingress = Sequencers.launchNode(bound, node.getAsInt(), state, keys, admission, components);
+        }
+        Admissions.report(admission, terminal);
+
+        // 3. Place the threads.
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal::printNotice);
+        return new ServerEndpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, ingress);
+    }
+
+    /**
+     * Starts a single gateway on the running media driver of the data directory.
+     *
+     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param checkWait how long to wait for the sequencer's registry before going on without it
+     */
+    public ServerEndpoints startGateway(final Floor floor, final Duration checkWait) {
+        // 1. Validate the data directory and the cores, and find the media driver and the seal keys.
+        PartitionDirectories.requireOneGateway(directory);
+        if (Settings.isReplicated(configuration)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a replicated gateway runs one process for each member; pass --node I,"
+                            + " or run all members here with: fencegate up --gateways 3");
+        }
+        GatewayDirectory.requireSingle(directory);
+        final Optional<Pinning> pinning = Pinning.ofSingle(configuration);
+        final String aeronDirectory =
+                Drivers.directory(configuration, directory).toString();
+        final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
+
+        // 2. Check the journal against the sequencer's registry.
+        final StartChecks checks = components.add(StartChecks.ofGateway(configuration, checkWait, terminal));
+        final Floor checked = checks.beforeStart(configuration, directory, List.of(), floor);
+
+        // 3. Start the gateway and its check-ins.
+        final Gateway gateway =
+                Gateways.launch(configuration, directory, aeronDirectory, keys, checked, terminal, components);
+        checks.onStarted(configuration, directory, OptionalInt.empty(), gateway::position, gateway::fenceHighest);
+        Gateways.report(gateway, configuration, keys.isPresent(), terminal);
+        checks.startReports();
+
+        // 4. Watch the media driver, and place the threads.
+        DriverFiles.watchShared(Path.of(aeronDirectory), components);
+        pinning.map(Pinning::apply).ifPresent(terminal::printNotice);
+        return new ServerEndpoints()
+                .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
+                .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
+    }
+
+    /**
+     * Starts one member of a replicated gateway, with its own media driver.
+     *
+     * @param node its index in {@code gateway.members}
+     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param checkWait how long to wait for the sequencer's registry before going on without it
+     */
+    public ServerEndpoints startMember(final int node, final Floor floor, final Duration checkWait) {
+        // 1. Validate the data directory, the member's address and the cores.
+        PartitionDirectories.requireOneGateway(directory);
+        final Configuration bound = OwnAddress.awaitOfNode(configuration, Settings.GATEWAY_MEMBERS, node, components);
+        final GatewayMembers member = GatewayMembers.one(bound, directory, terminal, node);
+        final Optional<Pinning> pinning = Pinning.ofMember(configuration, node);
+
+        // 2. Check the member against the sequencer's registry, and start it and its check-ins.
+        final StartChecks checks = components.add(StartChecks.ofGateway(configuration, checkWait, terminal));
+        final String channel = member.launch(
+                SealKeyFile.configured(configuration), floor, checks, Pinning.placement(pinning), components);
+        checks.startReports();
+
+        // 3. Place the threads.
+        pinning.map(Pinning::apply).ifPresent(terminal::printNotice);
+        return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
+    }
+
+    /**
+     * Starts a media driver, all nodes of the sequencer, and the gateway or all members of each partition. This is what
+     * {@code fencegate up} runs.
+     *
+     * @param floor the operator's token floor, or {@link Floor#UNTOLD}
+     * @param replaces whether a gateway that would be refused starts with a new floor instead
+     */
+    public ServerEndpoints startAll(final Floor floor, final boolean replaces, final Optional<ProxyLauncher> proxy) {
+        // 1. Validate the cores, lock and validate the data directory, and find or create the seal key.
+        final Optional<Pinning> pinning = Pinning.of(configuration);
+        components.add(DataDirectory.lock(directory, "up"));
+        final LocalGateways gateways =
+                new LocalGateways(configuration, directory, floor, replaces, terminal, components);
+        final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+        final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(configuredOrOwnKeys());
+
+        // 2. Start the media driver of the gateway and its clients.
+        final String aeronDirectory = launchDriver();
+        final ServerEndpoints endpoints = new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
+
+        // 3. Start the sequencer, unless tokens are external.
+        if (keys.isPresent()) {
+            final Admission admission = Admissions.ofSequencer(configuration, terminal);
+            final Path state = DataDirectory.sequencer(directory);
+            final String ingress = Sequencers.launch(configuration, state, keys.get()::all, admission, components);
+            Sequencers.publishIpc(configuration, state, ingress, aeronDirectory);
+            endpoints.with(Settings.CLIENT_SEQUENCER_ENDPOINTS, ingress);
+            Admissions.report(admission, terminal);
+        }
+
+        // 4. Start the gateways, which check in with that sequencer.
+        final String sequencer = endpoints.values().getOrDefault(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), "");
+        final StartChecks checks =
+                components.add(StartChecks.ofUp(configuration, directory, sequencer, keys, replaces, terminal));
+        endpoints.with(
+                Settings.CLIENT_GATEWAY_CHANNEL,
+                gateways.launch(aeronDirectory, keys, checks, Pinning.placement(pinning)));
+        checks.startReports();
+
+        // 5. Start the proxy, if there is one, and place the threads.
+        final Optional<String> listen = proxy.map(launcher -> launcher.launch(endpoints));
+        pinning.map(Pinning::apply).ifPresent(terminal::printNotice);
+
+        // 6. Publish the endpoints, so that other commands can connect.
+        if (isExternal) {
+            endpoints.with(Settings.TOKENS_ISSUER, configuration.text(Settings.TOKENS_ISSUER));
+        }
+        configuration
+                .get(Settings.MEMORY_DIRECTORY)
+                .ifPresent(memory -> endpoints.with(Settings.MEMORY_DIRECTORY, memory.toString()));
+        components.add(endpoints.write(directory));
+        // This is no client setting, so the endpoints file does not have it.
+        listen.ifPresent(address -> endpoints.with(Settings.PROXY_LISTEN, address));
+        return endpoints;
+    }
+
+    private String launchDriver() {
+        return Drivers.launch(configuration, directory, components).aeronDirectoryName();
+    }
+
+    private SealKeyFile configuredOrOwnKeys() {
+        return SealKeyFile.configured(configuration).orElseGet(() -> {
+            final Path own = DataDirectory.sealKey(directory);
+            if (!Files.exists(own)) {
+                SealKeyFile.create(own);
+            }
+            return new SealKeyFile(own);
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: starts the servers of one process, and stops them in reverse order. Begin at {@code Deployment}. */
+package io.fencegate.assembly;
