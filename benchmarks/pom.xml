@@ -63,6 +63,10 @@
             <artifactId>fencegate-assembly</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-harness</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>

@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.epsilon;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Spread;
+import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -9,13 +9,13 @@ import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.measure.StolenTime;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.harness.Paired;
 import io.fencegate.journal.JournalConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,7 +204,7 @@ public final class DisturbedRig implements Rig {
                         () -> block(loop, undisturbed, blockNs));
         if (!pairs.isEmpty()) {
             run.results().histogram("disturbed-" + disturbed.name(), "disturbed", merged(pairs.subjects()));
-            run.results().histogram("disturbed-" + disturbed.name(), "undisturbed", merged(pairs.floors()));
+            run.results().histogram("disturbed-" + disturbed.name(), "undisturbed", merged(pairs.baselines()));
         }
         final String what = "write, IPC, " + disturbed.messageLength() * fewer(idling) + " B, open loop at " + rate
                 + "/s, while " + disturbed.words();
@@ -241,7 +241,7 @@ public final class DisturbedRig implements Rig {
     private static Measure row(
             final Paired<Block> pairs, final String words, final long rate, final double percentile) {
         final String what = words + ": p" + percentile;
-        final String missed = Stream.concat(pairs.floors().stream(), pairs.subjects().stream())
+        final String missed = Stream.concat(pairs.baselines().stream(), pairs.subjects().stream())
                 .map(block -> block.result().missed(rate))
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
@@ -250,7 +250,7 @@ public final class DisturbedRig implements Rig {
             return Measure.failed(ID, what, Goal.reported(), missed)
                     .withNote("seen all the same, medians in ns: disturbed="
                             + pairs.subject(block -> at(block, percentile)).median() + " undisturbed="
-                            + pairs.floor(block -> at(block, percentile)).median());
+                            + pairs.baseline(block -> at(block, percentile)).median());
         }
         return Measure.ratio(ID, what, Goal.reported(), pairs, block -> at(block, percentile), NAMES, "ns");
     }

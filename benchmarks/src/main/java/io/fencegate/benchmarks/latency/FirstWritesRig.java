@@ -8,7 +8,6 @@ import io.fencegate.benchmarks.latency.loop.Subject;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.RoleProcesses;
@@ -16,6 +15,7 @@ import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
 import io.fencegate.benchmarks.rig.WriteStream;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.harness.Paired;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +73,7 @@ public final class FirstWritesRig implements Rig {
                     .run(() -> life(run, roles, writes, warmup), () -> life(run, roles, writes, 0));
             if (!pairs.isEmpty()) {
                 run.results().histogram("first", NAMES.subject(), merged(pairs.subjects()));
-                run.results().histogram("first", NAMES.floor(), merged(pairs.floors()));
+                run.results().histogram("first", NAMES.floor(), merged(pairs.baselines()));
             }
             final String first = "first " + writes + " writes of a gateway, IPC, 64 B, closed loop: ";
             return List.of(

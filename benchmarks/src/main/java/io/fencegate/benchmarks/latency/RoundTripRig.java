@@ -11,13 +11,13 @@ import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.PinnedLayout;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.harness.Paired;
 import io.fencegate.storage.Threading;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,7 +176,7 @@ public final class RoundTripRig implements Rig {
     private void keep(final Run run, final Paired<Block> pairs) {
         if (!pairs.isEmpty()) {
             run.results().histogram("round-trip-" + name, "gateway", merged(pairs.subjects()));
-            run.results().histogram("round-trip-" + name, "floor", merged(pairs.floors()));
+            run.results().histogram("round-trip-" + name, "floor", merged(pairs.baselines()));
         }
     }
 

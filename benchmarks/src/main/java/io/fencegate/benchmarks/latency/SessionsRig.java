@@ -9,11 +9,11 @@ import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
 import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.harness.Paired;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ public final class SessionsRig implements Rig {
             if (!pairs.isEmpty()) {
                 check(sessions, beside, count);
                 run.results().histogram("sessions-" + count, "beside", merged(pairs.subjects()));
-                run.results().histogram("sessions-" + count, "alone", merged(pairs.floors()));
+                run.results().histogram("sessions-" + count, "alone", merged(pairs.baselines()));
             }
             return List.of(
                     row(pairs, count, 50, goal).withNote("idle=" + run.idling() + " sessions=" + count),

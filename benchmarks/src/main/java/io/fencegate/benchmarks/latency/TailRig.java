@@ -10,7 +10,6 @@ import io.fencegate.benchmarks.latency.subject.PackagedSubject;
 import io.fencegate.benchmarks.latency.subject.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.server.EchoServer;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
@@ -18,6 +17,7 @@ import io.fencegate.benchmarks.rig.PinnedLayout;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.harness.Paired;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,7 +143,7 @@ public final class TailRig implements Rig {
             return List.of(p50, p99, p999);
         }
         final String ofGateway = pool(run, rate, NAMES.subject(), pairs.subjects());
-        final String ofEcho = pool(run, rate, NAMES.floor(), pairs.floors());
+        final String ofEcho = pool(run, rate, NAMES.floor(), pairs.baselines());
         return List.of(p50, p99, p999.withNote(ofGateway).withNote(ofEcho));
     }
 

@@ -2,12 +2,12 @@ package io.fencegate.benchmarks.logs;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.load.ClosedLoop;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.harness.Paired;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.measure;
 
+import io.fencegate.harness.Spread;
+
 /**
  * A value with its name and unit. Immutable.
  *

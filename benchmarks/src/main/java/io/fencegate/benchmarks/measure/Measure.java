@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.measure;
 
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -50,7 +52,7 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
         final List<Figure> figures = List.of(
                 new Figure("ratio", ratio, ""),
                 new Figure(names.subject(), pairs.subject(value), unit),
-                new Figure(names.floor(), pairs.floor(value), unit));
+                new Figure(names.floor(), pairs.baseline(value), unit));
         return pairs.isComplete()
                 ? new Measure(id, what, goal, goal.judge(ratio.median()), figures, List.of())
                 : new Measure(id, what, goal, Outcome.PARTIAL, figures, List.of())

@@ -4,9 +4,9 @@ import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.measure.Paired;
-import io.fencegate.benchmarks.measure.Spread;
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Spread;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -2,10 +2,10 @@ package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import io.fencegate.benchmarks.rig.Results;
+import io.fencegate.harness.Paired;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;

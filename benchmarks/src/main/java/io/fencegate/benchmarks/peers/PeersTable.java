@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.measure.Paired;
-import io.fencegate.benchmarks.measure.Spread;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

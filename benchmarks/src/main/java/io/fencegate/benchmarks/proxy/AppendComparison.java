@@ -2,7 +2,6 @@ package io.fencegate.benchmarks.proxy;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
@@ -12,6 +11,9 @@ import io.fencegate.benchmarks.peers.subject.Subject;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Replies;
+import io.fencegate.harness.RespConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -145,7 +147,7 @@ record AppendComparison(
                         Locale.ROOT,
                         "; cores used by proxy and server: %.2f, by Redis: %.2f",
                         pairs.subject(Sample::cores).median(),
-                        pairs.floor(Sample::cores).median());
+                        pairs.baseline(Sample::cores).median());
         return "warm-up: " + warmUp + cores;
     }
 

@@ -1,2 +1,2 @@
-/** The benchmark of the proxy, and the small Redis client that it shares with the fault injection. */
+/** The benchmark of the proxy. */
 package io.fencegate.benchmarks.proxy;

@@ -2,10 +2,10 @@ package io.fencegate.benchmarks.recovery;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.harness.Paired;
 import java.util.List;
 import java.util.concurrent.Callable;
 

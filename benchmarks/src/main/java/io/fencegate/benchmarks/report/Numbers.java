@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.report;
 
 import io.fencegate.benchmarks.measure.Figure;
-import io.fencegate.benchmarks.measure.Spread;
+import io.fencegate.harness.Spread;
 import java.util.Locale;
 
 /** How figures look: three digits that count, and the least and the greatest beside the median. More would be noise. */

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.rig;
 
-import io.fencegate.benchmarks.measure.Paired;
+import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -4,7 +4,6 @@ import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.Rig;
@@ -13,6 +12,7 @@ import io.fencegate.benchmarks.rig.Scratch;
 import io.fencegate.benchmarks.sequencer.ClusterPair.Shape;
 import io.fencegate.benchmarks.sequencer.LeaseCycle.Times;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.harness.Paired;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +144,7 @@ public final class AcquireRig implements Rig {
                         }),
                         () -> Times.same(echoes(pair, CALLS_OF_A_CYCLE * size.cycles(), 1)));
         keep(run, shape, "sequencer", pairs.subjects(), Times::acquire);
-        keep(run, shape, "floor", pairs.floors(), Times::acquire);
+        keep(run, shape, "floor", pairs.baselines(), Times::acquire);
         final Goal goal = shape.equals(MAIN) ? Goal.atMost(RATIO_MAX) : Goal.reported();
         final List<Measure> rows = new ArrayList<>();
         rows.add(row(what(shape, "acquire: p50"), goal, pairs, times -> times.acquire(), 50));

@@ -2,11 +2,11 @@ package io.fencegate.benchmarks.steps;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.List;
 

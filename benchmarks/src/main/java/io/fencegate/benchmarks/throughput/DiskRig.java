@@ -6,7 +6,6 @@ import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.Rig;
@@ -14,6 +13,7 @@ import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
 import io.fencegate.benchmarks.throughput.SyncFloor.Forcing;
 import io.fencegate.benchmarks.throughput.SyncFloor.Limit;
+import io.fencegate.harness.Paired;
 import io.fencegate.storage.durability.Durability;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ public final class DiskRig implements Rig {
         }
         final int writers = config.writers();
         keep(run, "gateway-" + writers + "-writers", pairs.subjects());
-        keep(run, "floor-beside-" + writers + "-writers", pairs.floors());
+        keep(run, "floor-beside-" + writers + "-writers", pairs.baselines());
         final Measure latency = Measure.ratio(
                         ID,
                         latencyOf(writers),

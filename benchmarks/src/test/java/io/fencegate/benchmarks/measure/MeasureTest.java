@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.measure.Measure.Names;
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Spread;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

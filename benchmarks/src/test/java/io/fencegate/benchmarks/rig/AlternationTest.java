@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.measure.Paired;
+import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class AlternationTest {
         assertEquals(List.of("s", "f", "f", "s", "s", "f", "f", "s"), order);
         // The numbers are the places in that order: 0 and 1 were the warm-up.
         assertEquals(List.of(3, 4, 7), pairs.subjects());
-        assertEquals(List.of(2, 5, 6), pairs.floors());
+        assertEquals(List.of(2, 5, 6), pairs.baselines());
         assertTrue(pairs.isComplete());
     }
 

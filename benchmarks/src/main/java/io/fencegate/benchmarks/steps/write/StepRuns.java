@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.steps.write;
 
-import io.fencegate.benchmarks.measure.Spread;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

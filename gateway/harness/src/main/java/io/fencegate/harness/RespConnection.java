@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.proxy;
+package io.fencegate.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

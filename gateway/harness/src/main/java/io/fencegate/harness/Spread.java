@@ -1,9 +1,9 @@
-package io.fencegate.benchmarks.measure;
+package io.fencegate.harness;
 
 import java.util.Arrays;
 
 /**
- * How values spread: a figure without it is a rumour. Immutable.
+ * The median, minimum and maximum of some values. Immutable.
  *
  * @param median the middle one; of an even count the mean of the two in the middle
  * @param min the least

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.proxy;
+package io.fencegate.harness;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.measure;
+package io.fencegate.harness;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,17 +11,17 @@ import java.util.stream.IntStream;
  *
  * @param <T> what one block yields
  * @param subjects the blocks of the one whose cost is asked for
- * @param floors the blocks of the other, each measured beside the one of the same index
+ * @param baselines the blocks of the other, each measured beside the one of the same index
  * @param blocksWanted how many of each there should be; fewer were measured if the run was stopped
  */
-public record Paired<T>(List<T> subjects, List<T> floors, int blocksWanted) {
+public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
     /** Freezes the lists. */
     public Paired {
         subjects = List.copyOf(subjects);
-        floors = List.copyOf(floors);
-        if (subjects.size() != floors.size()) {
+        baselines = List.copyOf(baselines);
+        if (subjects.size() != baselines.size()) {
             throw new IllegalArgumentException(
-                    "block counts differ: subjects=" + subjects.size() + " baselines=" + floors.size());
+                    "block counts differ: subjects=" + subjects.size() + " baselines=" + baselines.size());
         }
     }
 
@@ -43,11 +43,11 @@ public record Paired<T>(List<T> subjects, List<T> floors, int blocksWanted) {
      */
     public Paired<T> where(final Predicate<? super T> fits) {
         final int[] fitting = IntStream.range(0, subjects.size())
-                .filter(i -> fits.test(subjects.get(i)) && fits.test(floors.get(i)))
+                .filter(i -> fits.test(subjects.get(i)) && fits.test(baselines.get(i)))
                 .toArray();
         return new Paired<>(
                 IntStream.of(fitting).mapToObj(subjects::get).toList(),
-                IntStream.of(fitting).mapToObj(floors::get).toList(),
+                IntStream.of(fitting).mapToObj(baselines::get).toList(),
                 isComplete() ? fitting.length : blocksWanted);
     }
 
@@ -60,7 +60,7 @@ public record Paired<T>(List<T> subjects, List<T> floors, int blocksWanted) {
     public Spread ratio(final ToDoubleFunction<? super T> value) {
         final double[] ratios = new double[subjects.size()];
         for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = value.applyAsDouble(subjects.get(i)) / value.applyAsDouble(floors.get(i));
+            ratios[i] = value.applyAsDouble(subjects.get(i)) / value.applyAsDouble(baselines.get(i));
         }
         return Spread.of(ratios);
     }
@@ -81,7 +81,7 @@ public record Paired<T>(List<T> subjects, List<T> floors, int blocksWanted) {
      * @param value of a block
      * @return median, least and greatest
      */
-    public Spread floor(final ToDoubleFunction<? super T> value) {
-        return Spread.of(floors.stream().mapToDouble(value).toArray());
+    public Spread baseline(final ToDoubleFunction<? super T> value) {
+        return Spread.of(baselines.stream().mapToDouble(value).toArray());
     }
 }
