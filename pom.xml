@@ -49,6 +49,7 @@
         <module>gateway/integrations/spring</module>
         <module>gateway/proxy</module>
         <module>gateway/app</module>
+        <module>gateway/harness</module>
         <module>benchmarks</module>
         <module>gateway/verification</module>
     </modules>
@@ -281,6 +282,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-app</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-harness</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

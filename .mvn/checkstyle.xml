@@ -28,7 +28,7 @@
     <module name="SuppressionSingleFilter">
         <!-- The rule applies to the shipped sources. -->
         <property name="id" value="blockTags"/>
-        <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\]io[/\\]fencegate[/\\](benchmarks|verification)[/\\]"/>
+        <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\]io[/\\]fencegate[/\\](benchmarks|harness|verification)[/\\]"/>
     </module>
     <module name="TreeWalker">
         <module name="MethodLength">

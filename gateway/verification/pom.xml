@@ -72,7 +72,13 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-harness</artifactId>
+        </dependency>
+        <dependency>
+            <!-- Only for the checks of imports, cycles and the documented commands. -->
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-benchmarks</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
@@ -141,6 +147,10 @@
         <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.hdrhistogram</groupId>
+            <artifactId>HdrHistogram</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aeron</groupId>

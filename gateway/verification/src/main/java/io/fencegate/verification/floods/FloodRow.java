@@ -1,8 +1,8 @@
 package io.fencegate.verification.floods;
 
 import io.fencegate.assembly.output.JsonObject;
-import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.harness.Paired;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +41,7 @@ record FloodRow(
     private double medianNs(final boolean isBeside, final double percentile) {
         return (isBeside
                                 ? roundTrips.subject(block -> block.getValueAtPercentile(percentile))
-                                : roundTrips.floor(block -> block.getValueAtPercentile(percentile)))
+                                : roundTrips.baseline(block -> block.getValueAtPercentile(percentile)))
                         .median()
                 / NANOS_PER_MICRO;
     }

@@ -77,7 +77,7 @@ class FloodsIT {
 
     private static void assertUnharmed(final FloodRow row) {
         final long beside = row.roundTrips().subjects().get(0).getTotalCount();
-        final long alone = row.roundTrips().floors().get(0).getTotalCount();
+        final long alone = row.roundTrips().baselines().get(0).getTotalCount();
         assertTrue(beside * SLOWER_MAX > alone, () -> "beside=" + beside + " alone=" + alone + " " + row.line());
     }
 

@@ -31,6 +31,7 @@ final class HouseRules {
             Map.entry("core", Set.of()),
             Map.entry("tuning", Set.of()),
             Map.entry("testsupport", Set.of()),
+            Map.entry("harness", Set.of()),
             Map.entry("journal", Set.of("codecs")),
             Map.entry("cluster", Set.of("core", "codecs", "transport")),
             Map.entry("sequencer", Set.of("core", "codecs", "transport", "cluster")),
@@ -99,7 +100,8 @@ final class HouseRules {
                             "client",
                             "tuning",
                             "assembly",
-                            "app")),
+                            "app",
+                            "harness")),
             Map.entry(
                     "verification",
                     Set.of(
@@ -116,7 +118,7 @@ final class HouseRules {
                             "assembly",
                             "app",
                             "shedlock",
-                            "benchmarks"))));
+                            "harness"))));
 
     /** Packages that hold law: what is decided there depends on arguments alone. */
     static final List<String> PURE = List.of(

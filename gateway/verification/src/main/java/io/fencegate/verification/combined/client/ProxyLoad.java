@@ -1,7 +1,7 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.benchmarks.proxy.Replies;
-import io.fencegate.benchmarks.proxy.RespConnection;
+import io.fencegate.harness.Replies;
+import io.fencegate.harness.RespConnection;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.system.Product;

@@ -2,7 +2,6 @@ package io.fencegate.verification.network.log;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
-import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.FencedException;
@@ -15,6 +14,7 @@ import io.fencegate.client.log.LogState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.harness.Replies;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
 import io.fencegate.verification.network.client.RecordedClient;

@@ -1,10 +1,10 @@
 package io.fencegate.verification.network.log;
 
-import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.harness.Replies;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;

@@ -2,9 +2,9 @@ package io.fencegate.verification.network.log;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
-import io.fencegate.benchmarks.proxy.Replies;
-import io.fencegate.benchmarks.proxy.RespConnection;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.harness.Replies;
+import io.fencegate.harness.RespConnection;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
 import io.fencegate.verification.network.client.Clients;

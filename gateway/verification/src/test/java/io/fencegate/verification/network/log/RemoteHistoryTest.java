@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.proxy.Replies;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
+import io.fencegate.harness.Replies;
 import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.checker.fact.Violation;
