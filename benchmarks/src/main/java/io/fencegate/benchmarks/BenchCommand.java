@@ -2,12 +2,12 @@ package io.fencegate.benchmarks;
 
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.logs.DiskUseRig;
+import io.fencegate.benchmarks.logs.DiskUseBenchmark;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Rig;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -42,7 +42,7 @@ final class BenchCommand implements Callable<Integer> {
     private static final int DISK_SECONDS_MAX = 86_400;
 
     private final Terminal terminal;
-    private final List<Rig> rigs;
+    private final List<Benchmark> benchmarks;
     private final Interruption interruption;
 
     @Mixin
@@ -77,18 +77,18 @@ final class BenchCommand implements Callable<Integer> {
     @Mixin
     private IdleOptions idle;
 
-    BenchCommand(final Terminal terminal, final List<Rig> rigs, final Interruption interruption) {
+    BenchCommand(final Terminal terminal, final List<Benchmark> benchmarks, final Interruption interruption) {
         this.terminal = terminal;
-        this.rigs = rigs;
+        this.benchmarks = benchmarks;
         this.interruption = interruption;
     }
 
     @Override
     public Integer call() throws IOException {
-        final List<Rig> chosen = chosen();
+        final List<Benchmark> chosen = chosen();
         if (isList) {
-            rigs.forEach(rig -> terminal.print(
-                    String.format("%-12s %-8s %s", rig.name(), String.join(" ", rig.goals()), rig.description())));
+            benchmarks.forEach(benchmark -> terminal.print(
+                    String.format("%-12s %-8s %s", benchmark.name(), String.join(" ", benchmark.goals()), benchmark.description())));
             return ExitCode.DONE.code();
         }
         if (isSmoke && isFull) {
@@ -98,35 +98,35 @@ final class BenchCommand implements Callable<Integer> {
             options.check("--disk-seconds", diskSeconds, 1, DISK_SECONDS_MAX);
         }
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
-        final Sheet sheet = options.begin(
+        final Report report = options.begin(
                 "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT),
                 terminal,
                 interruption,
                 isFull ? dated() : null);
-        for (final Rig rig : chosen) {
-            sheet.measure(
-                    rig.name(),
+        for (final Benchmark benchmark : chosen) {
+            report.measure(
+                    benchmark.name(),
                     effort,
-                    idle.idling(sheet.cores()),
-                    (diskSeconds != null && rig instanceof DiskUseRig disk ? disk.lasting(diskSeconds) : rig)::run,
-                    (outcome, reason) -> broken(rig, outcome, reason));
+                    idle.idling(report.cores()),
+                    (diskSeconds != null && benchmark instanceof DiskUseBenchmark disk ? disk.lasting(diskSeconds) : benchmark)::run,
+                    (outcome, reason) -> broken(benchmark, outcome, reason));
         }
-        return sheet.show();
+        return report.show();
     }
 
-    private List<Rig> chosen() {
-        final List<Rig> chosen = new ArrayList<>();
+    private List<Benchmark> chosen() {
+        final List<Benchmark> chosen = new ArrayList<>();
         for (final String name : names) {
-            final List<Rig> named = rigs.stream()
-                    .filter(rig -> rig.name().equals(name) || rig.name().startsWith(name + "-"))
+            final List<Benchmark> named = benchmarks.stream()
+                    .filter(benchmark -> benchmark.name().equals(name) || benchmark.name().startsWith(name + "-"))
                     .toList();
             if (named.isEmpty()) {
                 throw options.wrong("no such benchmark: " + name + "; choose one of: "
-                        + rigs.stream().map(Rig::name).collect(Collectors.joining(", ")));
+                        + benchmarks.stream().map(Benchmark::name).collect(Collectors.joining(", ")));
             }
             chosen.addAll(named);
         }
-        return chosen.isEmpty() ? rigs : chosen;
+        return chosen.isEmpty() ? benchmarks : chosen;
     }
 
     private static Path dated() {
@@ -135,10 +135,10 @@ final class BenchCommand implements Callable<Integer> {
                         + Runtime.version().feature());
     }
 
-    private static List<Measure> broken(final Rig rig, final Outcome outcome, final String reason) {
-        final List<String> ids = rig.goals().isEmpty() ? List.of("") : rig.goals();
+    private static List<Measure> broken(final Benchmark benchmark, final Outcome outcome, final String reason) {
+        final List<String> ids = benchmark.goals().isEmpty() ? List.of("") : benchmark.goals();
         return ids.stream()
-                .map(id -> new Measure(id, rig.description(), Goal.reported(), outcome, List.of(), List.of(reason)))
+                .map(id -> new Measure(id, benchmark.description(), Goal.reported(), outcome, List.of(), List.of(reason)))
                 .toList();
     }
 }

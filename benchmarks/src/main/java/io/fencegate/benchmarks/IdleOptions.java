@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.benchmarks.rig.Idling;
+import io.fencegate.benchmarks.run.Idling;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -3,13 +3,13 @@ package io.fencegate.benchmarks;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.steps.write.Step;
 import io.fencegate.benchmarks.steps.write.StepRuns;
-import io.fencegate.benchmarks.steps.write.StepsRig;
+import io.fencegate.benchmarks.steps.write.StepsBenchmark;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -68,20 +68,20 @@ final class JmhCommand implements Callable<Integer> {
         options.check("--iteration", iterationMs, 1, 60_000);
         options.check("--forks", forks, 1, 100);
         final List<Step> steps = chosen();
-        final Sheet sheet = options.begin("Steps of a write", terminal, interruption);
-        sheet.measure(
+        final Report report = options.begin("Steps of a write", terminal, interruption);
+        report.measure(
                 "steps",
                 Effort.FULL,
-                Idling.fitting(sheet.cores()),
+                Idling.fitting(report.cores()),
                 run -> measure(run, steps),
                 (outcome, reason) -> List.of(
                         new Measure("", "steps of a write", Goal.reported(), outcome, List.of(), List.of(reason))));
-        return sheet.show();
+        return report.show();
     }
 
     private List<Measure> measure(final Run run, final List<Step> steps) throws Exception {
         try (Scratch scratch = run.scratch()) {
-            return StepsRig.measure(run, new StepRuns(scratch, forks, WARMUPS, ITERATIONS, iterationMs), steps);
+            return StepsBenchmark.measure(run, new StepRuns(scratch, forks, WARMUPS, ITERATIONS, iterationMs), steps);
         }
     }
 

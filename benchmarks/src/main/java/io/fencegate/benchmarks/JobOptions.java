@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.peers.JobsSize;
 import io.fencegate.benchmarks.peers.PeersSize;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.fencegate.benchmarks;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.latency.Load;
 import io.fencegate.benchmarks.latency.LoadRun;
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.rig.Effort;
+import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
@@ -106,18 +106,18 @@ final class LatencyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkAll();
-        final Sheet sheet = options.begin("Latencies", terminal, interruption);
+        final Report report = options.begin("Latencies", terminal, interruption);
         for (final Load load : loads()) {
-            sheet.measure(
+            report.measure(
                     load.what(),
                     Effort.FULL,
-                    idle.idling(sheet.cores()),
+                    idle.idling(report.cores()),
                     run -> new LoadRun(run, TimeUnit.SECONDS.toNanos(warmup), TimeUnit.SECONDS.toNanos(seconds))
                             .measure(load, rates == null ? List.of(Load.CLOSED) : rates),
                     (outcome, reason) -> List.of(
                             new Measure("", load.what(), Goal.reported(), outcome, List.of(), List.of(reason))));
         }
-        return sheet.show();
+        return report.show();
     }
 
     private List<Load> loads() {

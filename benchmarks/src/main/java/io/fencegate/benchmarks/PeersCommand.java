@@ -5,13 +5,13 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.JobsRig;
+import io.fencegate.benchmarks.peers.JobsBenchmark;
 import io.fencegate.benchmarks.peers.JobsSize;
-import io.fencegate.benchmarks.peers.PeersRig;
+import io.fencegate.benchmarks.peers.PeersBenchmark;
 import io.fencegate.benchmarks.peers.PeersSize;
-import io.fencegate.benchmarks.peers.ReplicatedRig;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
+import io.fencegate.benchmarks.peers.ReplicatedBenchmark;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,30 +117,30 @@ final class PeersCommand implements Callable<Integer> {
         if (isInstall && !installable.isEmpty()) {
             install(home, installable);
         }
-        final Sheet sheet = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
+        final Report report = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
         final PeersSize size = PeersSize.of(chosen, writers(), length, seconds);
-        sheet.measure(
+        report.measure(
                 "peers",
                 Effort.FULL,
-                Idling.fitting(sheet.cores()),
-                rig(home, size),
+                Idling.fitting(report.cores()),
+                benchmark(home, size),
                 (outcome, reason) -> List.of(new Measure(
                         "", "the comparison with peers", Goal.reported(), outcome, List.of(), List.of(reason))));
-        return sheet.show(tables -> tables.get(PeersRig.CHART));
+        return report.show(tables -> tables.get(PeersBenchmark.CHART));
     }
 
-    private Sheet.Measuring rig(final Path home, final PeersSize size) {
+    private Report.Measuring benchmark(final Path home, final PeersSize size) {
         if (jobs.isChosen()) {
-            return JobsRig.of(home, jobs.size(size))::run;
+            return JobsBenchmark.of(home, jobs.size(size))::run;
         }
-        return isReplicated ? ReplicatedRig.of(home, size, windows())::run : PeersRig.of(home, size)::run;
+        return isReplicated ? ReplicatedBenchmark.of(home, size, windows())::run : PeersBenchmark.of(home, size)::run;
     }
 
     private List<String> known() {
         if (jobs.isChosen()) {
             return JobsSize.allPeers();
         }
-        return isReplicated ? ReplicatedRig.names() : PeersSize.allNames();
+        return isReplicated ? ReplicatedBenchmark.names() : PeersSize.allNames();
     }
 
     private List<Integer> writers() {
@@ -161,7 +161,7 @@ final class PeersCommand implements Callable<Integer> {
             throw options.wrong("--window needs --replicated");
         }
         for (final int window : windows()) {
-            options.check("--window", window, 1, ReplicatedRig.WINDOW_MAX);
+            options.check("--window", window, 1, ReplicatedBenchmark.WINDOW_MAX);
         }
         for (final int count : writers()) {
             options.check("--writers", count, 1, PeersSize.WRITERS_MAX);

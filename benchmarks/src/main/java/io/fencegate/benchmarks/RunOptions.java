@@ -48,22 +48,22 @@ final class RunOptions {
      * @throws IOException if the folder of the results cannot be made
      * @throws CommandException if that folder holds something
      */
-    Sheet begin(final String what, final Terminal terminal, final Interruption interruption) throws IOException {
+    Report begin(final String what, final Terminal terminal, final Interruption interruption) throws IOException {
         return begin(what, terminal, interruption, null);
     }
 
     /** The same, kept in another folder where the user named none; in none if that is null too. */
-    Sheet begin(final String what, final Terminal terminal, final Interruption interruption, final Path otherwise)
+    Report begin(final String what, final Terminal terminal, final Interruption interruption, final Path otherwise)
             throws IOException {
         final Environment environment = Environment.look();
         final Path folder = results != null ? results : otherwise;
         try {
-            return new Sheet(
+            return new Report(
                     what,
                     environment,
                     directory,
                     folder == null ? Optional.empty() : Optional.of(new ResultsFolder(folder, environment)),
-                    new Sheet.Reader(terminal, output.json(), interruption));
+                    new Report.Reader(terminal, output.json(), interruption));
         } catch (final IllegalArgumentException notEmpty) {
             throw new CommandException(ExitCode.USAGE, notEmpty.getMessage());
         }

@@ -3,9 +3,9 @@ package io.fencegate.benchmarks;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.sequencer.AcquireRig;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.sequencer.AcquireBenchmark;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -69,14 +69,14 @@ final class SequencerCommand implements Callable<Integer> {
         }
         options.check("--sync", fileSyncLevel, 0, 1);
         options.check("--messages", messages, 1, MESSAGES_MAX);
-        final Sheet sheet = options.begin("Leases", terminal, interruption);
-        sheet.measure(
+        final Report report = options.begin("Leases", terminal, interruption);
+        report.measure(
                 "sequencer",
                 Effort.FULL,
                 isAwake ? Idling.YIELD : Idling.BACKOFF,
-                run -> AcquireRig.measure(run, nodes, fileSyncLevel, messages),
+                run -> AcquireBenchmark.measure(run, nodes, fileSyncLevel, messages),
                 (outcome, reason) -> List.of(new Measure(
                         "P8", "leases, nodes=" + nodes, Goal.reported(), outcome, List.of(), List.of(reason))));
-        return sheet.show();
+        return report.show();
     }
 }

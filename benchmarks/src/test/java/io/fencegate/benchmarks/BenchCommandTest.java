@@ -8,9 +8,9 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.rig.Rig;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,30 +42,30 @@ class BenchCommandTest {
 
     @Test
     void aGoalThatIsNotMetIsAResult() {
-        assertEquals(0, bench(rig("first", "P1", run -> List.of(SLOW))));
+        assertEquals(0, bench(benchmark("first", "P1", run -> List.of(SLOW))));
         assertTrue(out().contains("not met"), out());
     }
 
     @Test
     void runsWhatWasChosenInThatOrder() {
-        final Rig one = rig("one", "P1", run -> List.of(SLOW));
-        final Rig two = rig("two", "P2", run -> List.of(SLOW));
+        final Benchmark one = benchmark("one", "P1", run -> List.of(SLOW));
+        final Benchmark two = benchmark("two", "P2", run -> List.of(SLOW));
         assertEquals(0, bench(List.of(one, two), "two", "one"));
         assertEquals(List.of("two", "one"), order);
     }
 
     @Test
-    void aRigThatBreaksIsKeptAsFailedAndTheOthersAreMeasured(@TempDir final Path directory) throws IOException {
-        final Rig broken = rig("broken", "P9", run -> {
+    void aBenchmarkThatBreaksIsKeptAsFailedAndTheOthersAreMeasured(@TempDir final Path directory) throws IOException {
+        final Benchmark broken = benchmark("broken", "P9", run -> {
             throw new IOException("no space left on device");
         });
-        final Rig wrong = rig("wrong", "P10", run -> {
-            throw new WrongAnswerException("number=3 first=4");
+        final Benchmark wrong = benchmark("wrong", "P10", run -> {
+            throw new WrongResponseException("number=3 first=4");
         });
         final Path kept = directory.resolve("kept");
         assertEquals(
                 4,
-                bench(List.of(broken, wrong, rig("good", "P1", run -> List.of(SLOW))), "--results", kept.toString()));
+                bench(List.of(broken, wrong, benchmark("good", "P1", run -> List.of(SLOW))), "--results", kept.toString()));
         assertEquals(List.of("broken", "wrong", "good"), order);
         final String table = Files.readString(kept.resolve("table.md"));
         assertTrue(table.contains("| P9 |") && table.contains("no space left on device"), table);
@@ -75,11 +75,11 @@ class BenchCommandTest {
 
     @Test
     void whatWasMeasuredBeforeCtrlCIsShownAndMarked() {
-        final Rig stopped = rig("stopped", "P1", run -> {
+        final Benchmark stopped = benchmark("stopped", "P1", run -> {
             interruption.stop();
             return run.isStopped() ? List.of(SLOW.partial("stopped after blocks=1 of 12")) : List.of(SLOW);
         });
-        assertEquals(130, bench(List.of(stopped, rig("never", "P2", run -> List.of(SLOW)))));
+        assertEquals(130, bench(List.of(stopped, benchmark("never", "P2", run -> List.of(SLOW)))));
         assertEquals(List.of("stopped"), order);
         assertTrue(out().contains("partial") && out().contains("stopped after blocks=1 of 12"), out());
         assertTrue(out().contains("skipped") && out().contains("stopped before it began"), out());
@@ -87,7 +87,7 @@ class BenchCommandTest {
 
     @Test
     void programsGetARowALine() {
-        assertEquals(0, bench(List.of(rig("first", "P1", run -> List.of(SLOW, SLOW))), "--json"));
+        assertEquals(0, bench(List.of(benchmark("first", "P1", run -> List.of(SLOW, SLOW))), "--json"));
         assertEquals(2, out().lines().count(), out());
         assertTrue(out().lines()
                 .allMatch(line -> line.startsWith("{\"id\":\"P1\"") && line.contains("\"environment\":{")));
@@ -96,7 +96,7 @@ class BenchCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"nothing", "--smoke --full", "--idle sleep", "--nothing"})
     void wrongUsageIsOneSentenceAndExitCodeTwo(final String words) {
-        assertEquals(2, bench(List.of(rig("first", "P1", run -> List.of(SLOW))), words.split(" ")));
+        assertEquals(2, bench(List.of(benchmark("first", "P1", run -> List.of(SLOW))), words.split(" ")));
         assertEquals(1, err().lines().count(), err());
         assertEquals(List.of(), order);
     }
@@ -104,23 +104,23 @@ class BenchCommandTest {
     @Test
     void aFolderThatHoldsSomethingIsRefusedBeforeAnythingIsMeasured(@TempDir final Path folder) throws IOException {
         Files.writeString(folder.resolve("older.md"), "kept");
-        assertEquals(2, bench(List.of(rig("first", "P1", run -> List.of(SLOW))), "--results", folder.toString()));
+        assertEquals(2, bench(List.of(benchmark("first", "P1", run -> List.of(SLOW))), "--results", folder.toString()));
         assertEquals(List.of(), order);
     }
 
     @Test
-    void everyRigIsNamedOnceAndNoRigIsNamedAsACommand() {
+    void everyBenchmarkIsNamedOnceAndNoBenchmarkIsNamedAsACommand() {
         final Set<String> words = new HashSet<>(Bench.commandLine(terminal())
                 .getSubcommands()
                 .get("bench")
                 .getSubcommands()
                 .keySet());
-        Rigs.all().forEach(rig -> assertTrue(words.add(rig.name()), rig.name()));
+        Catalog.all().forEach(benchmark -> assertTrue(words.add(benchmark.name()), benchmark.name()));
     }
 
     /** A rig of one goal that does what it is told. */
-    private Rig rig(final String name, final String goal, final Measuring measuring) {
-        return new Rig() {
+    private Benchmark benchmark(final String name, final String goal, final Measuring measuring) {
+        return new Benchmark() {
             @Override
             public String name() {
                 return name;
@@ -144,13 +144,13 @@ class BenchCommandTest {
         };
     }
 
-    private int bench(final Rig rig) {
-        return bench(List.of(rig));
+    private int bench(final Benchmark benchmark) {
+        return bench(List.of(benchmark));
     }
 
-    private int bench(final List<Rig> rigs, final String... words) {
+    private int bench(final List<Benchmark> benchmarks, final String... words) {
         final Failures failures = new Failures(terminal());
-        return new CommandLine(new BenchCommand(terminal(), rigs, interruption))
+        return new CommandLine(new BenchCommand(terminal(), benchmarks, interruption))
                 .setParameterExceptionHandler(failures)
                 .setExecutionExceptionHandler(failures)
                 .execute(words);

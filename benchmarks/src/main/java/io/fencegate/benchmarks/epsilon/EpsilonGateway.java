@@ -4,7 +4,7 @@ import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.benchmarks.rig.RoleProcesses;
+import io.fencegate.benchmarks.run.RoleProcesses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ final class EpsilonGateway implements AutoCloseable {
     }
 
     /** What a gateway that has ended said at last, with its exit code. */
-    String lastWords() {
+    String lastOutput() {
         final StringBuilder words = new StringBuilder();
         try {
             while (true) {
@@ -91,8 +91,8 @@ final class EpsilonGateway implements AutoCloseable {
     }
 
     /** Whether it ended because its heap was full. */
-    static boolean isOutOfMemory(final String lastWords) {
-        return lastWords.contains(OUT_OF_MEMORY);
+    static boolean isOutOfMemory(final String lastOutput) {
+        return lastOutput.contains(OUT_OF_MEMORY);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.subject.GatewaySubject;
+import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.replay.RecordReplay;
@@ -73,7 +73,7 @@ final class Disturbance {
      *
      * @param gateway that is measured
      */
-    static Disturbance replay(final GatewaySubject gateway) {
+    static Disturbance replay(final GatewayUnderTest gateway) {
         final ClientConfig client = gateway.client();
         final ReplayRange all = ReplayRange.of(gateway.resource());
         return new Disturbance(disturbance -> {

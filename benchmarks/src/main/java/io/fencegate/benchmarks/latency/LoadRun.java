@@ -3,16 +3,16 @@ package io.fencegate.benchmarks.latency;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.subject.GatewaySubject;
-import io.fencegate.benchmarks.latency.subject.LatencyDriver;
-import io.fencegate.benchmarks.latency.subject.SubjectConfig;
+import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
+import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.latency.system.SystemConfig;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.Scratch;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,18 +63,18 @@ public final class LoadRun {
                         ? LatencyDriver.sparse(load.transport())
                         : LatencyDriver.launch(load.transport())) {
             scratch.include(driver.directory());
-            final SubjectConfig config = SubjectConfig.of(
+            final SystemConfig config = SystemConfig.of(
                             driver, scratch.directory(), load.messageLength(), run.idling())
                     .withWriters(load.writers(), load.durability());
-            try (GatewaySubject gateway = new GatewaySubject(config)) {
+            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
                 driver.take();
                 gateway.resume();
                 for (final long rate : rates) {
-                    run.tell(load.what(rate));
+                    run.reportProgress(load.what(rate));
                     rows.add(row(load, rate, measure(gateway, rate)));
                 }
             }
-        } catch (final WrongAnswerException wrong) {
+        } catch (final WrongResponseException wrong) {
             fail(load, rates, rows, wrong.getMessage());
         } catch (final Exception broken) {
             fail(load, rates, rows, "it broke: " + broken);
@@ -88,7 +88,7 @@ public final class LoadRun {
         }
     }
 
-    private LoopResult measure(final GatewaySubject gateway, final long rate) {
+    private LoopResult measure(final GatewayUnderTest gateway, final long rate) {
         if (rate == Load.CLOSED) {
             final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), run::isStopped);
             loop.run(gateway, Long.MAX_VALUE, warmupNs);
@@ -102,7 +102,7 @@ public final class LoadRun {
     }
 
     private Measure row(final Load load, final long rate, final LoopResult result) {
-        final Measure row = judge(load, rate, result, run.isStopped());
+        final Measure row = evaluate(load, rate, result, run.isStopped());
         if (result.sent() > 0) {
             final String failed = row.outcome() == Outcome.FAILED ? "-failed" : "";
             run.results().histogram(load.chart(), load.line(rate) + failed, result.histogram());
@@ -119,7 +119,7 @@ public final class LoadRun {
      * @param isStopped whether the user has had enough
      * @return the row
      */
-    static Measure judge(final Load load, final long rate, final LoopResult result, final boolean isStopped) {
+    static Measure evaluate(final Load load, final long rate, final LoopResult result, final boolean isStopped) {
         final List<Figure> figures = figures(result);
         final String what = load.what(rate);
         if (isStopped || !result.isComplete()) {

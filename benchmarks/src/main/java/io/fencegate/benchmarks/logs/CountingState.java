@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.logs;
 
 import io.fencegate.benchmarks.peers.load.RecordCheck;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
@@ -35,7 +35,7 @@ final class CountingState implements LogState {
     void require(final ReplicatedLog log, final long records) {
         final long applied = log.query(() -> check.next());
         if (applied != records) {
-            throw new WrongAnswerException("resource=" + log.name() + " written=" + records + " applied=" + applied);
+            throw new WrongResponseException("resource=" + log.name() + " written=" + records + " applied=" + applied);
         }
     }
 }

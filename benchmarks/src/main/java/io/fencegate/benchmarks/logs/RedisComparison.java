@@ -1,10 +1,10 @@
 package io.fencegate.benchmarks.logs;
 
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.LogLoad;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,9 +28,9 @@ record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
     }
 
     List<Measure> measure(
-            final Run run, final Map<Testbed.Subject, LogLoad> loads, final Sampler ours, final Callable<Double> redis)
+            final Run run, final Map<Testbed.LogClient, LogLoad> loads, final Sampler ours, final Callable<Double> redis)
             throws Exception {
-        run.tell(what);
+        run.reportProgress(what);
         final Callable<List<Double>> round = () -> {
             final List<Double> values = new ArrayList<>();
             for (final LogLoad load : loads.values()) {
@@ -39,9 +39,9 @@ record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
             return values;
         };
         final Paired<List<Double>> pairs =
-                LogRig.turns(run).run(round, () -> Collections.nCopies(loads.size(), redis.call()));
+                LogBenchmark.turns(run).run(round, () -> Collections.nCopies(loads.size(), redis.call()));
         final List<Measure> rows = new ArrayList<>();
-        for (final Testbed.Subject subject : loads.keySet()) {
+        for (final Testbed.LogClient subject : loads.keySet()) {
             final int index = rows.size();
             rows.add(Measure.ratio(
                     "",

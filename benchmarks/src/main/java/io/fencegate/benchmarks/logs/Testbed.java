@@ -2,16 +2,16 @@ package io.fencegate.benchmarks.logs;
 
 import io.aeron.CommonContext;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.RedisServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
-import io.fencegate.benchmarks.peers.subject.LoadProcess;
-import io.fencegate.benchmarks.rig.Scratch;
-import io.fencegate.benchmarks.rig.WriteStream;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
@@ -83,17 +83,17 @@ final class Testbed implements AutoCloseable {
      *
      * @param names gives the resource for a subject's name
      */
-    Map<Subject, LogLoad> subjects(final FencegateServer server, final UnaryOperator<String> names) {
-        final Map<Subject, LogLoad> loads = new LinkedHashMap<>();
+    Map<LogClient, LogLoad> subjects(final FencegateServer server, final UnaryOperator<String> names) {
+        final Map<LogClient, LogLoad> loads = new LinkedHashMap<>();
         for (final Transport transport : Transport.values()) {
             final PollingLog polling = new PollingLog(
                     client(server, transport), client(server, transport), names.apply("polling-" + transport));
-            loads.put(new Subject(transport, "polling client"), add(new LogLoad(polling)));
+            loads.put(new LogClient(transport, "polling client"), add(new LogLoad(polling)));
             final ConnectionLog shared = new ConnectionLog(
                     add(connect(server, transport)),
                     add(connect(server, transport)),
                     names.apply("shared-" + transport));
-            loads.put(new Subject(transport, "FencegateConnection"), add(new LogLoad(shared)));
+            loads.put(new LogClient(transport, "FencegateConnection"), add(new LogLoad(shared)));
         }
         return loads;
     }
@@ -106,7 +106,7 @@ final class Testbed implements AutoCloseable {
                 ? endpoints.aeronDirectory()
                 : add(EmbeddedDriver.launch()).aeronDirectoryName();
         return add(FencegateClient.connect(
-                WriteStream.patient(driver, isIpc ? CommonContext.IPC_CHANNEL : server.udpChannel())
+                WriteStream.pauseTolerant(driver, isIpc ? CommonContext.IPC_CHANNEL : server.udpChannel())
                         .withSequencer(endpoints.sequencer())));
     }
 
@@ -134,7 +134,7 @@ final class Testbed implements AutoCloseable {
     }
 
     /** A Java API over a transport. */
-    record Subject(Transport transport, String api) {
+    record LogClient(Transport transport, String api) {
         @Override
         public String toString() {
             return transport.name() + ", " + api;

@@ -40,7 +40,7 @@ public record Goal(Kind kind, double bound) {
      * @param value as measured
      * @return met, not met, or only reported
      */
-    public Outcome judge(final double value) {
+    public Outcome evaluate(final double value) {
         return switch (kind) {
             case REPORTED -> Outcome.REPORTED;
             case AT_MOST -> value <= bound ? Outcome.MET : Outcome.NOT_MET;

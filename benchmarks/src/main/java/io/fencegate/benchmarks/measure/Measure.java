@@ -52,9 +52,9 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
         final List<Figure> figures = List.of(
                 new Figure("ratio", ratio, ""),
                 new Figure(names.subject(), pairs.subject(value), unit),
-                new Figure(names.floor(), pairs.baseline(value), unit));
+                new Figure(names.baseline(), pairs.baseline(value), unit));
         return pairs.isComplete()
-                ? new Measure(id, what, goal, goal.judge(ratio.median()), figures, List.of())
+                ? new Measure(id, what, goal, goal.evaluate(ratio.median()), figures, List.of())
                 : new Measure(id, what, goal, Outcome.PARTIAL, figures, List.of())
                         .withNote("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
     }
@@ -69,7 +69,7 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
      * @return the row, judged
      */
     public static Measure value(final String id, final String what, final Goal goal, final Figure... figures) {
-        return new Measure(id, what, goal, goal.judge(figures[0].spread().median()), List.of(figures), List.of());
+        return new Measure(id, what, goal, goal.evaluate(figures[0].spread().median()), List.of(figures), List.of());
     }
 
     /**
@@ -124,10 +124,10 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
      * What two subjects are called.
      *
      * @param subject the one whose cost is asked for
-     * @param floor the other
+     * @param baseline the other
      */
-    public record Names(String subject, String floor) {
+    public record Names(String subject, String baseline) {
         /** Most rows. */
-        public static final Names GATEWAY_AND_FLOOR = new Names("gateway", "floor");
+        public static final Names GATEWAY_AND_BASELINE = new Names("gateway", "floor");
     }
 }

@@ -1,14 +1,14 @@
 package io.fencegate.benchmarks.peers;
 
 import io.aeron.CommonContext;
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
+import io.fencegate.benchmarks.peers.client.FencegatePeer;
+import io.fencegate.benchmarks.peers.client.LoadProcess;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.peers.subject.ConnectionPeer;
-import io.fencegate.benchmarks.peers.subject.FencegatePeer;
-import io.fencegate.benchmarks.peers.subject.LoadProcess;
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.rig.PinnedLayout;
+import io.fencegate.benchmarks.run.PinnedLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.agrona.CloseHelper;
 
 /** A Fencegate server of one profile, with one client process for UDP and one for IPC. One thread. */
 final class Deployment implements AutoCloseable {
-    private final List<Subject> subjects = new ArrayList<>();
+    private final List<MeasuredSystem> subjects = new ArrayList<>();
     private final FencegateServer server;
 
     Deployment(final List<String> launcher, final String profile, final Path parent, final boolean isSynced)
@@ -51,7 +51,7 @@ final class Deployment implements AutoCloseable {
         return server;
     }
 
-    List<Subject> subjects() {
+    List<MeasuredSystem> subjects() {
         return subjects;
     }
 
@@ -70,7 +70,7 @@ final class Deployment implements AutoCloseable {
         final List<String> placed = server.spins()
                 ? PinnedLayout.besideServer(command, Programs.ofMachine().find("taskset"))
                 : command;
-        subjects.add(new Subject(
+        subjects.add(new MeasuredSystem(
                 name, List.of(server.handle()), new LoadProcess(placed, Files.createDirectories(directory))));
     }
 }

@@ -1,14 +1,14 @@
 package io.fencegate.benchmarks.peers;
 
-import static io.fencegate.benchmarks.latency.subject.Transport.IPC;
-import static io.fencegate.benchmarks.latency.subject.Transport.UDP;
+import static io.fencegate.benchmarks.latency.system.Transport.IPC;
+import static io.fencegate.benchmarks.latency.system.Transport.UDP;
 import static io.fencegate.benchmarks.measure.Goal.atLeast;
 import static io.fencegate.benchmarks.measure.Goal.atMost;
 import static io.fencegate.benchmarks.measure.Goal.reported;
 import static io.fencegate.benchmarks.peers.DurabilityClass.PAGE_CACHE;
 import static io.fencegate.benchmarks.peers.DurabilityClass.SYNCED;
 
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.peers.load.Block;
 import java.util.List;

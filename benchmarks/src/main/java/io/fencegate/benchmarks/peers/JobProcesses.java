@@ -1,15 +1,15 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.assembly.process.Components;
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
+import io.fencegate.benchmarks.peers.client.LoadProcess;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
-import io.fencegate.benchmarks.peers.subject.ConnectionPeer;
-import io.fencegate.benchmarks.peers.subject.LoadProcess;
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.rig.PinnedLayout;
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.PinnedLayout;
+import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.tuning.cpu.CpuList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,19 +45,19 @@ final class JobProcesses implements AutoCloseable {
     }
 
     /** Starts processes that use Fencegate's server through the thread-safe API. */
-    Subject startClients(final Transport transport, final int processes) throws IOException {
+    MeasuredSystem startClients(final Transport transport, final int processes) throws IOException {
         final List<String> command = Programs.ownJava(
                 ConnectionPeer.class,
                 server.endpointsFile().toString(),
                 transport == Transport.IPC ? server.ipcUrl() : server.udpUrl());
-        return new Subject(
+        return new MeasuredSystem(
                 "Fencegate",
                 List.of(server.handle()),
                 startLoads(server.spins() ? PinnedLayout.besideServer(command, taskset()) : command, processes));
     }
 
     /** Starts a peer's server and its clients. */
-    Subject startPeer(final PeerSystem system, final String classPath, final Job job)
+    MeasuredSystem startPeer(final PeerSystem system, final String classPath, final Job job)
             throws IOException, InterruptedException {
         final ServerProcess peer = components.add(
                 system.server().start(newDirectory(directory), job.durability().isSynced()));
@@ -65,7 +65,7 @@ final class JobProcesses implements AutoCloseable {
             confine(peer.handle());
         }
         final List<String> command = Programs.java(classPath, system.adapter(), Integer.toString(peer.port()));
-        return new Subject(
+        return new MeasuredSystem(
                 system.title(),
                 List.of(peer.handle()),
                 startLoads(command, job.load().processes()));

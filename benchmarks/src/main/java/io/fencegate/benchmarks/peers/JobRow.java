@@ -24,7 +24,7 @@ record JobRow(Job job, Job.Target target, String profile, List<JobRun.Result> ou
     Measure measure(final int starts, final int rounds) {
         final JobRun.Result first = peer.get(0);
         final Job.Metric metric = target.metric();
-        final Goal goal = profile.equals(JobsRig.DEFAULT_PROFILE) ? target.goal() : target.spinningGoal();
+        final Goal goal = profile.equals(JobsBenchmark.DEFAULT_PROFILE) ? target.goal() : target.spinningGoal();
         final Measure pooled = Measure.ratio(
                 "",
                 job.title() + "; " + profile + " " + target.transport().name() + " " + metric.title + " against "

@@ -1,10 +1,10 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.peers.client.LoadProcess;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
-import io.fencegate.benchmarks.peers.subject.LoadProcess;
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.run.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
  * @param server Fencegate's
  * @param subjects Fencegate's and the peers'
  */
-record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subject> subjects) {
+record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<MeasuredSystem> subjects) {
     /**
      * What one start of a subject yielded.
      *
@@ -32,7 +32,7 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subj
     /** Returns one result for each subject. It has fewer samples if the run was stopped. */
     List<Result> measure() throws Exception {
         final List<String> versions = new ArrayList<>();
-        for (final Subject subject : subjects) {
+        for (final MeasuredSystem subject : subjects) {
             versions.add(subject.load().call("version"));
             for (final LoadProcess process : subject.loads()) {
                 process.call(job.load().setUp(size.blocks().length()));
@@ -52,7 +52,7 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Subj
         return results;
     }
 
-    private Sample block(final Subject subject, final long durationNs) throws Exception {
+    private Sample block(final MeasuredSystem subject, final long durationNs) throws Exception {
         final JobLoad load = job.load();
         final Callable<Sample> block = () -> subject.measure(load.command(), durationNs, load.argument());
         // A suspension wakes every thread, which could undo the placement that the worst start is meant to show.

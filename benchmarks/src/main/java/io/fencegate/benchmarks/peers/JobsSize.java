@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

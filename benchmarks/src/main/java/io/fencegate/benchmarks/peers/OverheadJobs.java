@@ -1,14 +1,14 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.peers.subject.LoadProcess;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
 
     /** Returns the rows of one job. */
     List<Measure> measure(final String name, final String profile) throws Exception {
-        if (name.equals("idle") && !profile.equals(JobsRig.DEFAULT_PROFILE)) {
+        if (name.equals("idle") && !profile.equals(JobsBenchmark.DEFAULT_PROFILE)) {
             return List.of(Measure.skipped("", "idle; " + profile, Goal.reported(), "this profile spins"));
         }
         try (JobProcesses processes = new JobProcesses(run.scratch(), false)) {
@@ -112,7 +112,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
         call(directory, millis, payload + "\n", "write", "cli", "--ticket=" + ticket);
         final String read = call(directory, millis, "", "read", "cli");
         if (!read.equals(payload)) {
-            throw new WrongAnswerException("the CLI read another record: written=" + payload + " read=" + read);
+            throw new WrongResponseException("the CLI read another record: written=" + payload + " read=" + read);
         }
         call(directory, millis, "", "release", ticket);
     }

@@ -2,9 +2,9 @@ package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
-import io.fencegate.benchmarks.rig.Results;
+import io.fencegate.benchmarks.run.Results;
 import io.fencegate.harness.Paired;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ record PeerLine(
         void keep(final Results results, final String peerName, final Workload workload) {
             if (!samples.isEmpty()) {
                 final String name = title + " " + peerName + " " + workload;
-                results.histogram(PeersRig.CHART, name.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"), merged());
+                results.histogram(PeersBenchmark.CHART, name.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"), merged());
             }
         }
 

@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param ours one for each profile
  */
 record PeerRun(
-        Run run, PeersSize size, PeerSystem system, DurabilityClass durability, Subject peer, List<Deployment> ours) {
+        Run run, PeersSize size, PeerSystem system, DurabilityClass durability, MeasuredSystem peer, List<Deployment> ours) {
     /** Measures. @param lines takes each line that there is until the run is stopped, or the peer breaks */
     void measure(final Consumer<PeerLine> lines) throws Exception {
         for (final int writers : size.writers()) {
@@ -43,20 +43,20 @@ record PeerRun(
         }
     }
 
-    private List<Subject> subjects() {
+    private List<MeasuredSystem> subjects() {
         return Stream.concat(Stream.of(peer), ours.stream().flatMap(one -> one.subjects().stream()))
                 .toList();
     }
 
     private void callAll(final String command) throws IOException {
-        for (final Subject subject : subjects()) {
+        for (final MeasuredSystem subject : subjects()) {
             subject.load().call(command);
         }
     }
 
     private PeerLine line(final Workload workload) throws Exception {
-        run.tell(system.title() + ", " + (workload.isLock() ? "lock, " : "") + workload);
-        final List<Subject> subjects = subjects();
+        run.reportProgress(system.title() + ", " + (workload.isLock() ? "lock, " : "") + workload);
+        final List<MeasuredSystem> subjects = subjects();
         final List<List<Sample>> samples = new Rounds(size.warmups(), size.rounds(), size.blockNs(), run::isStopped)
                 .run(subjects.stream()
                         .<Rounds.Turn>map(subject -> durationNs -> alone(subject, workload, durationNs))
@@ -76,7 +76,7 @@ record PeerRun(
                 size.rounds());
     }
 
-    private Sample alone(final Subject subject, final Workload workload, final long durationNs) throws Exception {
+    private Sample alone(final MeasuredSystem subject, final Workload workload, final long durationNs) throws Exception {
         setOthersRunning(subject, false);
         try {
             return subject.measure(workload.isLock() ? "lock" : "write", durationNs, workload.rate());
@@ -85,7 +85,7 @@ record PeerRun(
         }
     }
 
-    private void setOthersRunning(final Subject measured, final boolean isRunning) throws Exception {
+    private void setOthersRunning(final MeasuredSystem measured, final boolean isRunning) throws Exception {
         for (final Deployment deployment : ours) {
             if (!deployment.subjects().contains(measured)) {
                 deployment.server().setRunning(isRunning);

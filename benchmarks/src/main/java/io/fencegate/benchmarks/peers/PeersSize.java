@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.rig.Effort;
+import io.fencegate.benchmarks.run.Effort;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import java.util.ArrayList;

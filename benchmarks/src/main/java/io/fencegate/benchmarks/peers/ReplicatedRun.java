@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.List;
  * @param peer its members and clients
  * @param ours the gateway's members and clients
  */
-record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject peer, Subject ours) {
+record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, MeasuredSystem peer, MeasuredSystem ours) {
     /** Four new JVMs on each side may need this many times as long to compile their code as a later warm-up lasts. */
     private static final int FIRST_WARMUP_FACTOR = 20;
 
@@ -55,7 +55,7 @@ record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject p
     }
 
     private void add(final Workload workload, final List<PeerLine> lines) throws Exception {
-        run.tell(system.title() + ", " + workload);
+        run.reportProgress(system.title() + ", " + workload);
         final String unlike = lines.isEmpty() ? system.unlike() + "; " + warmUp(workload) : system.unlike();
         final List<List<Sample>> samples = new Rounds(size.warmups(), size.rounds(), size.blockNs(), run::isStopped)
                 .run(List.of(turn(peer, workload), turn(ours, workload)));
@@ -81,7 +81,7 @@ record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject p
         return "its warm-up took " + warmUps.get(0) + ", Fencegate's " + warmUps.get(1);
     }
 
-    private static Rounds.Turn turn(final Subject subject, final Workload workload) {
+    private static Rounds.Turn turn(final MeasuredSystem subject, final Workload workload) {
         return workload.isPipelined()
                 ? durationNs -> subject.measure("pipeline", durationNs, workload.window())
                 : durationNs -> subject.measure("write", durationNs, workload.rate());

@@ -1,13 +1,13 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.peers.client.EchoPeer;
 import io.fencegate.benchmarks.peers.server.EchoCluster;
 import io.fencegate.benchmarks.peers.server.EtcdServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.PeerCluster;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ZooKeeperCluster;
-import io.fencegate.benchmarks.peers.subject.EchoPeer;
 import java.util.List;
 import java.util.function.Function;
 

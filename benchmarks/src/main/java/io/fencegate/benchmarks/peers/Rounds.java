@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

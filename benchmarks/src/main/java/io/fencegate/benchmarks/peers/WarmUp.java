@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.peers.client.CompilerTime;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.peers.subject.CompilerTime;
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ public final class WarmUp {
     /** Loads a subject for one block. */
     @FunctionalInterface
     interface Load {
-        Sample block(Subject subject, long durationNs) throws Exception;
+        Sample block(MeasuredSystem subject, long durationNs) throws Exception;
     }
 
     /** Starts a warm-up that lasts for at most {@code max}. */
@@ -43,7 +43,7 @@ public final class WarmUp {
 
     /** Loads the subjects in turns, until each is warm or has had {@code max}. Returns their warm-ups. */
     static List<WarmUp> inTurns(
-            final List<Subject> subjects, final Duration max, final BooleanSupplier stopped, final Load load)
+            final List<MeasuredSystem> subjects, final Duration max, final BooleanSupplier stopped, final Load load)
             throws Exception {
         final List<WarmUp> warmUps =
                 subjects.stream().map(subject -> new WarmUp(max)).toList();

@@ -3,14 +3,14 @@ package io.fencegate.benchmarks.proxy;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.WarmUp;
+import io.fencegate.benchmarks.peers.client.CompilerTime;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
-import io.fencegate.benchmarks.peers.subject.CompilerTime;
-import io.fencegate.benchmarks.peers.subject.Subject;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
@@ -79,15 +79,15 @@ record AppendComparison(
 
     private Paired<Sample> compare(final String name, final RedisBenchmark.Load load, final WarmUp warmUp)
             throws Exception {
-        run.tell(name + " appends");
+        run.reportProgress(name + " appends");
         final List<ProcessHandle> ours = List.of(server.handle(), proxy.handle());
         final long blockNs = Duration.ofMillis(size(50, 1_000, 2_000)).toNanos();
-        try (RespConnection toProxy = new RespConnection(proxy.port(), ProxyRig.TIMEOUT_MS);
-                RespConnection toRedis = new RespConnection(redis.port(), ProxyRig.TIMEOUT_MS)) {
-            final Replies.Lock lock = Replies.lock(toProxy.call("FG.ACQUIRE", name, ProxyRig.TTL_MS));
+        try (RespConnection toProxy = new RespConnection(proxy.port(), ProxyBenchmark.TIMEOUT_MS);
+                RespConnection toRedis = new RespConnection(redis.port(), ProxyBenchmark.TIMEOUT_MS)) {
+            final Replies.Lock lock = Replies.lock(toProxy.call("FG.ACQUIRE", name, ProxyBenchmark.TTL_MS));
             final RedisBenchmark append = benchmark(load, proxy, List.of("FG.APPEND", lock.ticket(), "*", PAYLOAD));
             final RedisBenchmark script = benchmark(load, redis, loadScript(toRedis, name));
-            final CompilerTime compilers = new CompilerTime(new Subject(name, ours, List.of()));
+            final CompilerTime compilers = new CompilerTime(new MeasuredSystem(name, ours, List.of()));
             while (warmUp.nextBlockNs() > 0 && !run.isStopped()) {
                 warmUp.onBlock(append.block(warmUp.nextBlockNs()), compilers.advanceNs());
             }
@@ -120,22 +120,22 @@ record AppendComparison(
 
     private static Sample sample(final RedisBenchmark benchmark, final long blockNs, final List<ProcessHandle> servers)
             throws IOException, InterruptedException {
-        final long cpuNs = Subject.cpuNs(servers);
+        final long cpuNs = MeasuredSystem.cpuNs(servers);
         final Block block = benchmark.block(blockNs);
-        return new Sample(block, (Subject.cpuNs(servers) - cpuNs) / (double) block.elapsedNs());
+        return new Sample(block, (MeasuredSystem.cpuNs(servers) - cpuNs) / (double) block.elapsedNs());
     }
 
     private static long records(final RespConnection proxy, final String name) throws IOException {
         final Replies.Entry last = Replies.entry(proxy.call("FG.GET", name));
         if (last != null && !PAYLOAD.equals(new String(last.payload(), StandardCharsets.US_ASCII))) {
-            throw new WrongAnswerException("the last record has another payload: offset=" + last.offset());
+            throw new WrongResponseException("the last record has another payload: offset=" + last.offset());
         }
         return last == null ? 0 : last.offset() + 1;
     }
 
     private static Sample checked(final Sample sample, final long stored) {
         if (stored != sample.block.exchanges()) {
-            throw new WrongAnswerException("acknowledged=" + sample.block.exchanges() + " stored=" + stored);
+            throw new WrongResponseException("acknowledged=" + sample.block.exchanges() + " stored=" + stored);
         }
         return sample;
     }

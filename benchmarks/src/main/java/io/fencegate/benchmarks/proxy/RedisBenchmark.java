@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.proxy;
 
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class RedisBenchmark {
                 .start();
         try {
             if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
-                throw new WrongAnswerException("redis-benchmark did not end: seconds=" + TIMEOUT_S);
+                throw new WrongResponseException("redis-benchmark did not end: seconds=" + TIMEOUT_S);
             }
         } finally {
             process.destroyForcibly();
@@ -64,7 +64,7 @@ final class RedisBenchmark {
     static Block parse(final int exitCode, final String output, final long requests) {
         final List<String> lines = output.lines().toList();
         if (exitCode != 0 || lines.size() < 2 || output.contains("Error from server")) {
-            throw new WrongAnswerException("redis-benchmark failed: exitCode=" + exitCode + " output=" + lines);
+            throw new WrongResponseException("redis-benchmark failed: exitCode=" + exitCode + " output=" + lines);
         }
         final List<String> names = fields(lines.get(lines.size() - 2));
         final List<String> values = fields(lines.get(lines.size() - 1));

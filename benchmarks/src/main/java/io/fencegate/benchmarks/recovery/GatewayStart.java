@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -32,7 +32,7 @@ final class GatewayStart implements Callable<Double> {
     @Override
     public Double call() {
         final GatewayConfig config = GatewayConfig.of(aeronDirectory, FilledJournal.configOf(journal.directory()))
-                .withFences(room());
+                .withFences(fenceLimits());
         final ClientConfig client =
                 ClientConfig.of(aeronDirectory).withGateway("aeron:ipc").withClientId(FilledJournal.CLIENT_ID);
         final String resource = FilledJournal.nameOf(journal.resources() - 1);
@@ -47,7 +47,7 @@ final class GatewayStart implements Callable<Double> {
         }
     }
 
-    private FenceLimits room() {
+    private FenceLimits fenceLimits() {
         final FenceLimits usual = FenceLimits.DEFAULT;
         return new FenceLimits(
                 Math.max(usual.resourcesMax(), journal.resources()),
@@ -62,12 +62,12 @@ final class GatewayStart implements Callable<Double> {
 
     private void check(final Gateway gateway, final Opened opened) {
         if (failure != null) {
-            throw new WrongAnswerException("gateway died: " + failure);
+            throw new WrongResponseException("gateway died: " + failure);
         }
         if (opened.sequenceLast() != journal.writesPerResource()
                 || opened.lastToken() != FilledJournal.TOKEN
                 || gateway.report().resources() != journal.resources()) {
-            throw new WrongAnswerException("restart sequenceLast=" + opened.sequenceLast() + " written="
+            throw new WrongResponseException("restart sequenceLast=" + opened.sequenceLast() + " written="
                     + journal.writesPerResource() + " lastToken=" + opened.lastToken() + " resources="
                     + gateway.report().resources() + " of " + journal.resources());
         }

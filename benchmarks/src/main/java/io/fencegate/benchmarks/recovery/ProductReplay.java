@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.journal.JournalReader;
@@ -51,7 +51,7 @@ final class ProductReplay {
             final long elapsedNs = System.nanoTime() - startNs;
             for (int handle = 0; handle < journal.resources(); handle++) {
                 if (fences.sequenceLast(handle) != journal.writesPerResource()) {
-                    throw new WrongAnswerException("recovery handle=" + handle + " sequenceLast="
+                    throw new WrongResponseException("recovery handle=" + handle + " sequenceLast="
                             + fences.sequenceLast(handle) + " written=" + journal.writesPerResource());
                 }
             }

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 
 /**
  * What one reading of a journal found, and how long it took. Immutable.
@@ -18,7 +18,7 @@ record Replay(long records, int crc, long elapsedNs) {
     /** Refuses what is not the journal that was written. */
     Replay checked(final String who, final FilledJournal journal, final int crcExpected) {
         if (records != journal.records() || crc != crcExpected) {
-            throw new WrongAnswerException(who + " records=" + records + " written=" + journal.records() + " crc="
+            throw new WrongResponseException(who + " records=" + records + " written=" + journal.records() + " crc="
                     + Integer.toHexString(crc) + " expected=" + Integer.toHexString(crcExpected));
         }
         return this;

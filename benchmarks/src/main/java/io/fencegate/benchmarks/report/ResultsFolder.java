@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.report;
 
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.rig.Results;
+import io.fencegate.benchmarks.run.Results;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

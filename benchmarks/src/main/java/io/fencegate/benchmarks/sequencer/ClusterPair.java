@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.sequencer;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
@@ -41,13 +41,13 @@ final class ClusterPair implements AutoCloseable {
     private static final String NO_LEADER = "none";
 
     private final Gate subjectGate;
-    private final Gate floorGate;
+    private final Gate baselineGate;
     private long gatedCpuNs;
     private long gatedNs;
     private volatile String failure;
     private MediaDriver driver;
     private SequencerCluster subject;
-    private SequencerCluster floor;
+    private SequencerCluster baseline;
     private EchoClient echo;
     private FencegateClient client;
 
@@ -58,16 +58,16 @@ final class ClusterPair implements AutoCloseable {
      * @param directory for their logs, on the disk that is measured
      * @param memory for the buffers of their drivers
      * @param resource whose name's length decides that of the floor's messages
-     * @param floorServices makes the floor's services
+     * @param baselineServices makes the floor's services
      */
     ClusterPair(
             final Shape shape,
             final Path directory,
             final Path memory,
             final String resource,
-            final Supplier<? extends ClusteredService> floorServices) {
+            final Supplier<? extends ClusteredService> baselineServices) {
         subjectGate = new Gate(shape.idling());
-        floorGate = new Gate(shape.idling());
+        baselineGate = new Gate(shape.idling());
         try {
             driver = MediaDriver.launch(new MediaDriver.Context()
                     .aeronDirectoryName(memory.resolve("clients").toString())
@@ -76,12 +76,12 @@ final class ClusterPair implements AutoCloseable {
                     .dirDeleteOnShutdown(true));
             subject = SequencerCluster.launch(
                     shape.configs("sequencer", directory, memory), subjectGate::before, this::onStopped);
-            floor = SequencerCluster.launchHosting(
-                    shape.configs("floor", directory, memory), floorServices, floorGate::before, this::onStopped);
-            if (!subject.awaitLeader(LEADER_TIMEOUT_MS) || !floor.awaitLeader(LEADER_TIMEOUT_MS)) {
-                throw new WrongAnswerException("no leader: " + shape + " waitedMs=" + LEADER_TIMEOUT_MS);
+            baseline = SequencerCluster.launchHosting(
+                    shape.configs("floor", directory, memory), baselineServices, baselineGate::before, this::onStopped);
+            if (!subject.awaitLeader(LEADER_TIMEOUT_MS) || !baseline.awaitLeader(LEADER_TIMEOUT_MS)) {
+                throw new WrongResponseException("no leader: " + shape + " waitedMs=" + LEADER_TIMEOUT_MS);
             }
-            echo = new EchoClient(driver.aeronDirectoryName(), floor.ingressEndpoints(), resource);
+            echo = new EchoClient(driver.aeronDirectoryName(), baseline.ingressEndpoints(), resource);
             client = newClient();
         } catch (final Throwable t) {
             CloseHelper.quietClose(this);
@@ -98,12 +98,12 @@ final class ClusterPair implements AutoCloseable {
 
     /** A block of the sequencer, beside the gated floor. */
     <T> T ofSubject(final Runnable awakening, final Supplier<T> block) {
-        return alone(subjectGate, floorGate, awakening, block);
+        return alone(subjectGate, baselineGate, awakening, block);
     }
 
     /** A block of the floor, beside the gated sequencer. */
-    <T> T ofFloor(final Supplier<T> block) {
-        return alone(floorGate, subjectGate, echo::exchange, block);
+    <T> T ofBaseline(final Supplier<T> block) {
+        return alone(baselineGate, subjectGate, echo::exchange, block);
     }
 
     /**
@@ -132,13 +132,13 @@ final class ClusterPair implements AutoCloseable {
     /** Nothing but the same leaders will do. */
     static void checkSame(final String before, final String after) {
         if (before.contains(NO_LEADER) || !before.equals(after)) {
-            throw new WrongAnswerException("an election invalidated the block: before=" + before + " after=" + after);
+            throw new WrongResponseException("an election invalidated the block: before=" + before + " after=" + after);
         }
     }
 
     /** Who leads both clusters, and in which terms. */
     String leaders() {
-        return "sequencer:" + leader(subject) + ",floor:" + leader(floor);
+        return "sequencer:" + leader(subject) + ",floor:" + leader(baseline);
     }
 
     private static String leader(final SequencerCluster cluster) {
@@ -167,7 +167,7 @@ final class ClusterPair implements AutoCloseable {
     /** Between two blocks: keeps both sessions alive, and fails if a node of either cluster has stopped. */
     private void stayAlive() {
         if (failure != null) {
-            throw new WrongAnswerException(failure);
+            throw new WrongResponseException(failure);
         }
         echo.stayAlive();
         client.poll();
@@ -191,8 +191,8 @@ final class ClusterPair implements AutoCloseable {
     @Override
     public void close() {
         subjectGate.open(true);
-        floorGate.open(true);
-        CloseHelper.closeAll(client, echo, floor, subject, driver);
+        baselineGate.open(true);
+        CloseHelper.closeAll(client, echo, baseline, subject, driver);
     }
 
     /**

@@ -5,7 +5,7 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.Header;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -37,7 +37,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
     private AeronCluster cluster;
     private String failure;
     private long sent;
-    private long answered;
+    private long acknowledged;
 
     EchoClient(final String aeronDirectory, final String ingressEndpoints, final String resource) {
         this.resource = resource.getBytes(StandardCharsets.UTF_8);
@@ -67,21 +67,21 @@ final class EchoClient implements EgressListener, AutoCloseable {
         final long last = sent + messages;
         long deadlineNs = System.nanoTime() + DEADLINE_NS;
         idle.reset();
-        while (answered < last) {
+        while (acknowledged < last) {
             int workCount = 0;
-            while (sent < last && sent - answered < window && offer()) {
+            while (sent < last && sent - acknowledged < window && offer()) {
                 workCount++;
             }
             workCount += cluster.pollEgress();
             if (failure != null) {
-                throw new WrongAnswerException(failure);
+                throw new WrongResponseException(failure);
             }
             if (workCount > 0) {
                 deadlineNs = System.nanoTime() + DEADLINE_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new WrongAnswerException("baseline sent=" + sent + " answered=" + answered + " deadline passed");
+                throw new WrongResponseException("baseline sent=" + sent + " answered=" + acknowledged + " deadline passed");
             }
-            if (answered < last) {
+            if (acknowledged < last) {
                 idle.idle(workCount);
             }
         }
@@ -90,7 +90,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
     private boolean offer() {
         final long result = cluster.offer(message, 0, encode(message, sent + 1));
         if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
-            throw new WrongAnswerException("baseline sent=" + sent + " offer=" + Publication.errorString(result));
+            throw new WrongResponseException("baseline sent=" + sent + " offer=" + Publication.errorString(result));
         }
         sent += result > 0 ? 1 : 0;
         return result > 0;
@@ -114,7 +114,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
     /** Keeps the session alive, and takes in what is there, while the other subject is measured. */
     void stayAlive() {
         if (!cluster.sendKeepAlive()) {
-            throw new WrongAnswerException("baseline keepAlive=refused");
+            throw new WrongResponseException("baseline keepAlive=refused");
         }
         cluster.pollEgress();
     }
@@ -128,15 +128,15 @@ final class EchoClient implements EgressListener, AutoCloseable {
             final int length,
             final Header frame) {
         // What is thrown here would end in Aeron's error handler, and be missed.
-        final int expectedLength = encode(expected, answered + 1);
-        boolean isSame = length == expectedLength && answered < sent;
+        final int expectedLength = encode(expected, acknowledged + 1);
+        boolean isSame = length == expectedLength && acknowledged < sent;
         for (int i = 0; isSame && i < length; i++) {
             isSame = buffer.getByte(offset + i) == expected.getByte(i);
         }
         if (isSame) {
-            answered++;
+            acknowledged++;
         } else if (failure == null) {
-            failure = "floor sent=" + sent + " answered=" + answered + " length=" + length + " lengthExpected="
+            failure = "floor sent=" + sent + " answered=" + acknowledged + " length=" + length + " lengthExpected="
                     + expectedLength + " otherBytes=true";
         }
     }

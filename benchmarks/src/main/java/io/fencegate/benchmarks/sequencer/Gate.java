@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.rig.Idling;
+import io.fencegate.benchmarks.run.Idling;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Queue;

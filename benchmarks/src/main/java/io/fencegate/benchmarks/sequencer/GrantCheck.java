@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.lease.Lease;
 
 /** What must hold of the answers that concern one resource. One thread. */
@@ -45,8 +45,8 @@ final class GrantCheck {
         return lease;
     }
 
-    private WrongAnswerException wrong(final String what, final Lease lease) {
-        return new WrongAnswerException("sequencer " + what + " resource=" + lease.resource() + " asked=" + resource
+    private WrongResponseException wrong(final String what, final Lease lease) {
+        return new WrongResponseException("sequencer " + what + " resource=" + lease.resource() + " asked=" + resource
                 + " token=" + lease.token() + " tokenHighest=" + tokenHighest + " clientId="
                 + lease.grant().clientId() + " remainingMs=" + lease.remainingMs());
     }

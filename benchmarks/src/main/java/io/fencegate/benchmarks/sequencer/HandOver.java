@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
@@ -44,7 +44,7 @@ final class HandOver {
         final PendingLease next = waiter.offerAcquire(resource, TTL, WAIT);
         until(() -> next.place() > 0 || next.isDone(), "queued");
         if (next.isDone()) {
-            throw new WrongAnswerException("sequencer granted a lease that is held: resource=" + resource);
+            throw new WrongResponseException("sequencer granted a lease that is held: resource=" + resource);
         }
         final long begunNs = System.nanoTime();
         final PendingRelease release = holder.offerRelease(lease.grant());
@@ -64,7 +64,7 @@ final class HandOver {
         while (!isReached.getAsBoolean()) {
             final int workCount = holder.poll() + waiter.poll();
             if (workCount == 0 && System.nanoTime() - deadlineNs > 0) {
-                throw new WrongAnswerException("sequencer deadline passed: resource=" + resource + " awaited=" + what);
+                throw new WrongResponseException("sequencer deadline passed: resource=" + resource + " awaited=" + what);
             }
             if (!isReached.getAsBoolean()) {
                 idle.idle(workCount);

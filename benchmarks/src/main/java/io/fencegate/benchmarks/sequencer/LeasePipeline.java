@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
@@ -55,7 +55,7 @@ final class LeasePipeline {
             if (workCount > 0) {
                 deadlineNs = System.nanoTime() + DEADLINE_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new WrongAnswerException("sequencer deadline passed: leases=" + leases + " begun=" + begun
+                throw new WrongResponseException("sequencer deadline passed: leases=" + leases + " begun=" + begun
                         + " granted=" + granted + " released=" + released);
             }
             idle.idle(workCount);
@@ -70,7 +70,7 @@ final class LeasePipeline {
         Arrays.sort(tokens);
         for (int i = 1; i < tokens.length; i++) {
             if (tokens[i] == tokens[i - 1]) {
-                throw new WrongAnswerException("sequencer issued a token twice: token=" + tokens[i]);
+                throw new WrongResponseException("sequencer issued a token twice: token=" + tokens[i]);
             }
         }
     }

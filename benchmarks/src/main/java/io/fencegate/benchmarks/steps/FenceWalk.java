@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.steps;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
@@ -49,12 +49,12 @@ public final class FenceWalk implements AutoCloseable {
      *
      * @param handle of the resource
      * @return the handle to check next
-     * @throws WrongAnswerException if the table answers wrongly
+     * @throws WrongResponseException if the table answers wrongly
      */
     public int check(final int handle) {
         final Verdict verdict = fences.checkWrite(SESSION, write.header(handle, TOKEN, 2, 0), true);
         if (verdict != Verdict.ACCEPTED) {
-            throw new WrongAnswerException("handle=" + handle + " verdict=" + verdict);
+            throw new WrongResponseException("handle=" + handle + " verdict=" + verdict);
         }
         fences.lastRecord(handle, record);
         return (int) record.locator();

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.steps;
 
 import com.sun.management.ThreadMXBean;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
@@ -73,7 +73,7 @@ public final class LockMemory {
         final List<HeldLock> locks = holdAndWrite(gate, count);
         final long after = heapInUse();
         if (!locks.stream().allMatch(HeldLock::isHeld)) {
-            throw new WrongAnswerException("a lock was lost during the measurement");
+            throw new WrongResponseException("a lock was lost during the measurement");
         }
         return (double) (after - before) / count;
     }
@@ -92,7 +92,7 @@ public final class LockMemory {
 
     private static void check(final Receipt receipt) {
         if (receipt.sequence() != 1 || !receipt.verdict().isSuccess()) {
-            throw new WrongAnswerException("unexpected receipt: " + receipt);
+            throw new WrongResponseException("unexpected receipt: " + receipt);
         }
     }
 

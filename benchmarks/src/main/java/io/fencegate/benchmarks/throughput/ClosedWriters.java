@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks.throughput;
 
-import io.fencegate.benchmarks.rig.WriteStream;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
-import io.fencegate.benchmarks.throughput.SyncFloor.Limit;
+import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,14 +19,14 @@ final class ClosedWriters {
     /** The gateway lets answers leave before it counts the sync that they waited for. */
     private static final long SYNC_COUNTED_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final FlowGateway gateway;
+    private final ThroughputGateway gateway;
     private final List<WriteStream> streams;
     private final long[] offeredNs;
-    private final Patience patience;
+    private final ResponseTimeout timeout;
 
-    ClosedWriters(final FlowGateway gateway, final Patience patience) {
+    ClosedWriters(final ThroughputGateway gateway, final ResponseTimeout timeout) {
         this.gateway = gateway;
-        this.patience = patience;
+        this.timeout = timeout;
         streams = gateway.streams();
         offeredNs = new long[streams.size()];
         gateway.open(false);
@@ -39,7 +39,7 @@ final class ClosedWriters {
      * @param stopped turns true when the user has had enough
      * @return what the writes took
      */
-    SyncedFlow block(final Limit limit, final BooleanSupplier stopped) {
+    SyncedBlock block(final Limit limit, final BooleanSupplier stopped) {
         gateway.open(true);
         write(new Limit(Limit.RUN_IN, Long.MAX_VALUE), Limit.histogram(), () -> false);
         LockSupport.parkNanos(SYNC_COUNTED_NS);
@@ -50,9 +50,9 @@ final class ClosedWriters {
         gateway.open(false);
         final long syncs = gateway.syncs() - syncsBefore;
         if (syncs < 1) {
-            throw new WrongAnswerException("writes=" + writes + " were acknowledged without a sync: syncs=" + syncs);
+            throw new WrongResponseException("writes=" + writes + " were acknowledged without a sync: syncs=" + syncs);
         }
-        return new SyncedFlow(writes, syncs, latencies);
+        return new SyncedBlock(writes, syncs, latencies);
     }
 
     /** Returns when every write that was offered is answered. */
@@ -70,9 +70,9 @@ final class ClosedWriters {
             int workCount = 0;
             for (int i = 0; i < offeredNs.length; i++) {
                 final WriteStream stream = streams.get(i);
-                final long before = stream.answered();
+                final long before = stream.acknowledged();
                 workCount += stream.poll();
-                if (stream.answered() > before) {
+                if (stream.acknowledged() > before) {
                     final long nowNs = System.nanoTime();
                     latencies.recordValue(nowNs - offeredNs[i]);
                     writes++;
@@ -85,7 +85,7 @@ final class ClosedWriters {
                 }
             }
             gateway.checkAlive();
-            patience.after(workCount);
+            timeout.after(workCount);
         }
         return writes;
     }
@@ -93,7 +93,7 @@ final class ClosedWriters {
     private void offer(final int index) {
         offeredNs[index] = System.nanoTime();
         if (!streams.get(index).offer()) {
-            throw new WrongAnswerException(
+            throw new WrongResponseException(
                     "a write was rejected although its stream has none in flight: stream=" + index);
         }
     }

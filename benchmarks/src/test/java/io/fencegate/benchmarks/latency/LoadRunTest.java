@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.latency.loop.LoopResult;
-import io.fencegate.benchmarks.latency.subject.Transport;
+import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.rig.Results;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Results;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.storage.durability.Durability;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class LoadRunTest {
 
     @Test
     void aRateThatWasHeldIsReportedWithWhatWasAchieved() {
-        final Measure row = LoadRun.judge(LOAD, 1_000, result(10_000, 10 * SECOND_NS, true), false);
+        final Measure row = LoadRun.evaluate(LOAD, 1_000, result(10_000, 10 * SECOND_NS, true), false);
         assertEquals(Outcome.REPORTED, row.outcome());
         assertEquals(
                 List.of("p50", "p90", "p99", "p99.9", "p99.99", "max", "achieved"),
@@ -44,7 +44,7 @@ class LoadRunTest {
 
     @Test
     void aRateThatWasMissedFailsAndItsFiguresStandOnlyInTheNote() {
-        final Measure row = LoadRun.judge(LOAD, 1_000, result(10_000, 11 * SECOND_NS, true), false);
+        final Measure row = LoadRun.evaluate(LOAD, 1_000, result(10_000, 11 * SECOND_NS, true), false);
         assertEquals(Outcome.FAILED, row.outcome());
         assertEquals(List.of(), row.figures());
         assertTrue(row.notes().get(0).contains("the rate was missed: stated=1000/s achieved=909/s"), row::toString);
@@ -53,15 +53,15 @@ class LoadRunTest {
 
     @Test
     void aStoppedRunIsPartial() {
-        final Measure row = LoadRun.judge(LOAD, 1_000, result(10, SECOND_NS, false), true);
+        final Measure row = LoadRun.evaluate(LOAD, 1_000, result(10, SECOND_NS, false), true);
         assertEquals(Outcome.PARTIAL, row.outcome());
         assertEquals(7, row.figures().size());
     }
 
     @Test
     void aTableHasALineForEachLoad() {
-        final Measure good = LoadRun.judge(LOAD, 1_000, result(10_000, 10 * SECOND_NS, true), false);
-        final Measure bad = LoadRun.judge(LOAD, 1_000, result(10_000, 11 * SECOND_NS, true), false);
+        final Measure good = LoadRun.evaluate(LOAD, 1_000, result(10_000, 10 * SECOND_NS, true), false);
+        final Measure bad = LoadRun.evaluate(LOAD, 1_000, result(10_000, 11 * SECOND_NS, true), false);
         final List<String> lines =
                 LoadTable.markdown(List.of(good, bad)).lines().toList();
         assertEquals(4, lines.size());

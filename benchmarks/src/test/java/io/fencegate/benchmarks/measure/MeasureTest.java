@@ -63,6 +63,6 @@ class MeasureTest {
     }
 
     private static Measure ratio(final Goal goal, final Paired<Integer> pairs) {
-        return Measure.ratio("P1", "round trip", goal, pairs, Integer::doubleValue, Names.GATEWAY_AND_FLOOR, "ns");
+        return Measure.ratio("P1", "round trip", goal, pairs, Integer::doubleValue, Names.GATEWAY_AND_BASELINE, "ns");
     }
 }

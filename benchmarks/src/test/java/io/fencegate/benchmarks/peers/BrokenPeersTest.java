@@ -13,10 +13,10 @@ import io.fencegate.benchmarks.peers.fake.FakeServer;
 import io.fencegate.benchmarks.peers.server.JavaServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.rig.Results;
-import io.fencegate.benchmarks.rig.Run;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Results;
+import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ class BrokenPeersTest {
                 false);
         final List<String> launcher = Programs.java(System.getProperty("java.class.path"), Fencegate.class.getName());
         launcher.addAll(1, ChildProcess.flags());
-        return new PeersRig(size, List.of(systems), OF_THIS_TEST, launcher)
+        return new PeersBenchmark(size, List.of(systems), OF_THIS_TEST, launcher)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import org.junit.jupiter.api.Test;
 
 /** The output of {@code redis-benchmark --csv}. */
@@ -29,9 +29,9 @@ class RedisBenchmarkTest {
     void anErrorReplyOrAFailedProgramFailsTheRun() {
         final String refused = "Error from server: STALE_TOKEN\n" + OUTPUT;
 
-        assertTrue(assertThrows(WrongAnswerException.class, () -> RedisBenchmark.parse(0, refused, 1))
+        assertTrue(assertThrows(WrongResponseException.class, () -> RedisBenchmark.parse(0, refused, 1))
                 .getMessage()
                 .contains("STALE_TOKEN"));
-        assertThrows(WrongAnswerException.class, () -> RedisBenchmark.parse(1, OUTPUT, 1));
+        assertThrows(WrongResponseException.class, () -> RedisBenchmark.parse(1, OUTPUT, 1));
     }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.latency.subject.LatencyDriver;
-import io.fencegate.benchmarks.latency.subject.Transport;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
@@ -25,15 +25,15 @@ class ReplayTest {
     private Path directory;
 
     @Test
-    void floorAndProductReadTheSame() throws IOException {
+    void baselineAndProductReadTheSame() throws IOException {
         final FilledJournal journal = fill();
-        final Replay floor = new TailerFloor(journal.directory()).replay();
+        final Replay baseline = new TailerBaseline(journal.directory()).replay();
         final ProductReplay product = new ProductReplay(journal);
-        assertEquals(1 + RESOURCES + WRITES, floor.records());
-        final Replay recovered = product.recover().checked("recovery", journal, floor.crc());
-        final Replay read = product.read().checked("audit", journal, floor.crc());
-        assertEquals(floor.records(), recovered.records());
-        assertEquals(floor.records(), read.records());
+        assertEquals(1 + RESOURCES + WRITES, baseline.records());
+        final Replay recovered = product.recover().checked("recovery", journal, baseline.crc());
+        final Replay read = product.read().checked("audit", journal, baseline.crc());
+        assertEquals(baseline.records(), recovered.records());
+        assertEquals(baseline.records(), read.records());
     }
 
     @Test
@@ -42,8 +42,8 @@ class ReplayTest {
         final Replay replay = new Replay(journal.records(), 42, 1);
         final Replay shorter = new Replay(journal.records() - 1, 42, 1);
         assertEquals(replay, replay.checked("floor", journal, 42));
-        assertThrows(WrongAnswerException.class, () -> replay.checked("floor", journal, 43));
-        assertThrows(WrongAnswerException.class, () -> shorter.checked("floor", journal, 42));
+        assertThrows(WrongResponseException.class, () -> replay.checked("floor", journal, 43));
+        assertThrows(WrongResponseException.class, () -> shorter.checked("floor", journal, 42));
     }
 
     @Test
@@ -57,7 +57,7 @@ class ReplayTest {
             bytes.seek(offset);
             bytes.write(head[offset] ^ 1);
         }
-        assertThrows(WrongAnswerException.class, new TailerFloor(journal.directory())::replay);
+        assertThrows(WrongResponseException.class, new TailerBaseline(journal.directory())::replay);
         assertThrows(JournalCorruptException.class, new ProductReplay(journal)::recover);
         assertThrows(JournalCorruptException.class, new ProductReplay(journal)::read);
     }
@@ -68,7 +68,7 @@ class ReplayTest {
         final FilledJournal longer = new FilledJournal(journal.directory(), RESOURCES, journal.writesPerResource() + 1);
         try (LatencyDriver driver = LatencyDriver.sparse(Transport.IPC)) {
             final GatewayStart start = new GatewayStart(driver.aeronDirectory(), longer);
-            final Exception wrong = assertThrows(WrongAnswerException.class, start::call);
+            final Exception wrong = assertThrows(WrongResponseException.class, start::call);
             assertTrue(wrong.getMessage().contains("sequenceLast=100 written=101"), wrong::getMessage);
         }
     }

@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.sequencer;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
@@ -21,33 +21,33 @@ class GrantCheckTest {
         final Lease second = lease("orders", 2, 7, 99, 1);
         assertSame(first, check.granted(first, 7));
         assertSame(second, check.granted(second, 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(second, 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(first, 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(second, 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(first, 7));
     }
 
     @Test
     void aGrantIsForThisResourceAndThisClientSealedAndAlive() {
-        assertThrows(WrongAnswerException.class, () -> check.granted(lease("invoices", 1, 7, 99, TTL_MS), 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(lease("orders", 1, 8, 99, TTL_MS), 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(lease("orders", 1, 7, 0, TTL_MS), 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(lease("orders", 1, 7, 99, 0), 7));
-        assertThrows(WrongAnswerException.class, () -> check.granted(lease("orders", 2, 7, 99, TTL_MS + 1), 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(lease("invoices", 1, 7, 99, TTL_MS), 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(lease("orders", 1, 8, 99, TTL_MS), 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(lease("orders", 1, 7, 0, TTL_MS), 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(lease("orders", 1, 7, 99, 0), 7));
+        assertThrows(WrongResponseException.class, () -> check.granted(lease("orders", 2, 7, 99, TTL_MS + 1), 7));
     }
 
     @Test
     void aRenewalIsTheSameGrant() {
         final Lease held = check.granted(lease("orders", 5, 7, 99, TTL_MS), 7);
         check.renewed(lease("orders", 5, 7, 98, TTL_MS), held);
-        assertThrows(WrongAnswerException.class, () -> check.renewed(lease("orders", 6, 7, 99, TTL_MS), held));
-        assertThrows(WrongAnswerException.class, () -> check.renewed(lease("invoices", 5, 7, 99, TTL_MS), held));
-        assertThrows(WrongAnswerException.class, () -> check.renewed(lease("orders", 5, 8, 99, TTL_MS), held));
-        assertThrows(WrongAnswerException.class, () -> check.renewed(lease("orders", 5, 7, 99, 0), held));
+        assertThrows(WrongResponseException.class, () -> check.renewed(lease("orders", 6, 7, 99, TTL_MS), held));
+        assertThrows(WrongResponseException.class, () -> check.renewed(lease("invoices", 5, 7, 99, TTL_MS), held));
+        assertThrows(WrongResponseException.class, () -> check.renewed(lease("orders", 5, 8, 99, TTL_MS), held));
+        assertThrows(WrongResponseException.class, () -> check.renewed(lease("orders", 5, 7, 99, 0), held));
     }
 
     @Test
     void noTokenIsIssuedTwice() {
         LeasePipeline.checkTokens(new long[] {3, 1, 2});
-        assertThrows(WrongAnswerException.class, () -> LeasePipeline.checkTokens(new long[] {3, 1, 2, 3}));
+        assertThrows(WrongResponseException.class, () -> LeasePipeline.checkTokens(new long[] {3, 1, 2, 3}));
     }
 
     private static Lease lease(

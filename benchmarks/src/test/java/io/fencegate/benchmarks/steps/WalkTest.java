@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,14 +26,14 @@ class WalkTest {
     }
 
     @Test
-    void floorAndCheckTakeTheSameWay() {
+    void baselineAndCheckTakeTheSameWay() {
         final int[] successors = RandomWalk.cycle(1000);
-        try (MemoryFloor floor = new MemoryFloor(successors);
+        try (MemoryBaseline baseline = new MemoryBaseline(successors);
                 FenceWalk fences = new FenceWalk(successors)) {
             int read = 0;
             int checked = 0;
             for (int i = 0; i < 3000; i++) {
-                read = floor.read(read);
+                read = baseline.read(read);
                 checked = fences.check(checked);
                 assertEquals(read, checked);
             }
@@ -43,7 +43,7 @@ class WalkTest {
     @Test
     void aWrongVerdictEndsTheRun() {
         try (FenceWalk fences = new FenceWalk(RandomWalk.cycle(10))) {
-            final Exception wrong = assertThrows(WrongAnswerException.class, () -> fences.check(10));
+            final Exception wrong = assertThrows(WrongResponseException.class, () -> fences.check(10));
             assertEquals("wrong response: handle=10 verdict=UNKNOWN_RESOURCE", wrong.getMessage());
         }
     }

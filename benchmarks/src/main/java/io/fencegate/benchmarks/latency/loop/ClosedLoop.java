@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency.loop;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
@@ -19,13 +19,13 @@ public final class ClosedLoop {
     /** Messages at the begin of a block that are checked and not counted: they pay for waking up the other threads. */
     public static final int AWAKENING = 100;
 
-    private final Subject.Answers onAnswer = this::onAnswer;
+    private final SystemUnderTest.Responses onResponse = this::onResponse;
     private final Recording recording;
     private long[] sentNs = {};
     private boolean[] isWaiting = {};
     private boolean[] isStamped = {};
     private long sent;
-    private long answered;
+    private long acknowledged;
     private long startNs;
     private long endNs;
 
@@ -58,7 +58,7 @@ public final class ClosedLoop {
      * @param durationNs longest time, for a subject that is so slow that it would take the rest of the day
      * @return what the loop saw
      */
-    public LoopResult block(final Subject subject, final long messagesMax, final long durationNs) {
+    public LoopResult block(final SystemUnderTest subject, final long messagesMax, final long durationNs) {
         subject.resume();
         run(subject, Math.min(messagesMax, AWAKENING), durationNs);
         run(subject, messagesMax, durationNs);
@@ -72,19 +72,19 @@ public final class ClosedLoop {
      * @param subject to measure, awake
      * @param messagesMax of all writers together
      * @param durationNs longest time
-     * @throws io.fencegate.benchmarks.rig.WrongAnswerException if an answer is wrong, or none comes for a minute
+     * @throws io.fencegate.benchmarks.run.WrongResponseException if an answer is wrong, or none comes for a minute
      */
-    public void run(final Subject subject, final long messagesMax, final long durationNs) {
+    public void run(final SystemUnderTest subject, final long messagesMax, final long durationNs) {
         begin(subject.writers());
         boolean isOver = false;
-        while (!isOver || answered < sent) {
+        while (!isOver || acknowledged < sent) {
             int workCount = 0;
             for (int writer = 0; writer < isWaiting.length && !isOver; writer++) {
                 workCount += isWaiting[writer] ? 0 : send(subject, writer);
                 isOver = sent == messagesMax;
             }
-            workCount += subject.poll(onAnswer);
-            recording.idle(workCount, sent, sent - answered);
+            workCount += subject.poll(onResponse);
+            recording.idle(workCount, sent, sent - acknowledged);
             isOver |= recording.isStopped() || endNs - startNs >= durationNs;
         }
     }
@@ -98,13 +98,13 @@ public final class ClosedLoop {
         Arrays.fill(isWaiting, false);
         Arrays.fill(isStamped, false);
         sent = 0;
-        answered = 0;
+        acknowledged = 0;
         recording.begin();
         startNs = recording.now();
         endNs = startNs;
     }
 
-    private int send(final Subject subject, final int writer) {
+    private int send(final SystemUnderTest subject, final int writer) {
         if (!isStamped[writer]) {
             isStamped[writer] = true;
             sentNs[writer] = recording.now();
@@ -118,14 +118,14 @@ public final class ClosedLoop {
         return 1;
     }
 
-    private void onAnswer(final int writer) {
+    private void onResponse(final int writer) {
         if (!isWaiting[writer]) {
-            throw new WrongAnswerException("response without a request: writer=" + writer);
+            throw new WrongResponseException("response without a request: writer=" + writer);
         }
-        recording.answered(sentNs[writer]);
+        recording.acknowledged(sentNs[writer]);
         isWaiting[writer] = false;
         isStamped[writer] = false;
-        answered++;
+        acknowledged++;
     }
 
     /** What the last run saw. @return a copy */

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency.loop;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,12 +27,12 @@ public final class OpenLoop {
 
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final Subject.Answers onAnswer = this::onAnswer;
+    private final SystemUnderTest.Responses onResponse = this::onResponse;
     private final Recording recording;
     private final double rate;
-    private long[] answeredOf = {};
+    private long[] acknowledgedOf = {};
     private long sent;
-    private long answered;
+    private long acknowledged;
     private long startNs;
     private long lastSentNs;
     private long behindMaxNs;
@@ -69,42 +69,42 @@ public final class OpenLoop {
      *
      * @param subject to measure, awake
      * @param durationNs in which messages should be sent; at least one is
-     * @throws WrongAnswerException if an answer is wrong, or none comes for a minute
+     * @throws WrongResponseException if an answer is wrong, or none comes for a minute
      */
-    public void run(final Subject subject, final long durationNs) {
+    public void run(final SystemUnderTest subject, final long durationNs) {
         final long messages = Math.max(1, (long) (durationNs * rate / NANOS_PER_SECOND));
         begin(subject.writers());
         boolean isOver = false;
-        while (!isOver || answered < sent) {
+        while (!isOver || acknowledged < sent) {
             int workCount = 0;
             if (!isOver) {
                 workCount = sendDue(subject, messages);
             }
-            workCount += subject.poll(onAnswer);
-            recording.idle(workCount, sent, sent - answered);
+            workCount += subject.poll(onResponse);
+            recording.idle(workCount, sent, sent - acknowledged);
             isOver = sent == messages || recording.isStopped();
         }
     }
 
     private void begin(final int writers) {
-        if (answeredOf.length != writers) {
-            answeredOf = new long[writers];
+        if (acknowledgedOf.length != writers) {
+            acknowledgedOf = new long[writers];
         }
-        Arrays.fill(answeredOf, 0);
+        Arrays.fill(acknowledgedOf, 0);
         sent = 0;
-        answered = 0;
+        acknowledged = 0;
         behindMaxNs = 0;
         recording.begin();
         startNs = recording.now();
         lastSentNs = startNs;
     }
 
-    private int sendDue(final Subject subject, final long messages) {
+    private int sendDue(final SystemUnderTest subject, final long messages) {
         int count = 0;
         while (count < BURST_MAX && sent < messages) {
             final long dueNs = dueNs(sent);
             final long nowNs = recording.now();
-            if (nowNs - dueNs < 0 || !subject.offer((int) (sent % answeredOf.length))) {
+            if (nowNs - dueNs < 0 || !subject.offer((int) (sent % acknowledgedOf.length))) {
                 break;
             }
             behindMaxNs = Math.max(behindMaxNs, nowNs - dueNs);
@@ -119,16 +119,16 @@ public final class OpenLoop {
         return startNs + (long) (message * (NANOS_PER_SECOND / rate));
     }
 
-    private void onAnswer(final int writer) {
+    private void onResponse(final int writer) {
         // A writer's own answers come in order: this one is the answer to its oldest message without one.
-        final long message = answeredOf[writer] * answeredOf.length + writer;
+        final long message = acknowledgedOf[writer] * acknowledgedOf.length + writer;
         if (message >= sent) {
-            throw new WrongAnswerException(
+            throw new WrongResponseException(
                     "response without a request: writer=" + writer + " message=" + message + " sent=" + sent);
         }
-        answeredOf[writer]++;
-        answered++;
-        recording.answered(dueNs(message));
+        acknowledgedOf[writer]++;
+        acknowledged++;
+        recording.acknowledged(dueNs(message));
     }
 
     /** What the last run saw. @return a copy */

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.latency.loop;
 
-import io.fencegate.benchmarks.rig.WriteStream;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
@@ -15,7 +15,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>One thread.
  */
 final class Recording {
-    static final long SILENCE_MAX_NS = WriteStream.PATIENCE_NS;
+    static final long SILENCE_MAX_NS = WriteStream.TIMEOUT_NS;
 
     private static final long HISTOGRAM_MAX_NS = TimeUnit.HOURS.toNanos(1);
     private static final int HISTOGRAM_DIGITS = 3;
@@ -50,7 +50,7 @@ final class Recording {
     }
 
     /** An answer came to a message that was, or should have been, sent then. */
-    void answered(final long sinceNs) {
+    void acknowledged(final long sinceNs) {
         heardNs = now();
         histogram.recordValue(heardNs - sinceNs);
     }
@@ -63,7 +63,7 @@ final class Recording {
             if (unanswered == 0) {
                 heardNs = now();
             } else if (now() - heardNs > SILENCE_MAX_NS) {
-                throw new WrongAnswerException("no response: sent=" + sent + " unanswered=" + unanswered + " silentMs="
+                throw new WrongResponseException("no response: sent=" + sent + " unanswered=" + unanswered + " silentMs="
                         + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs));
             }
             idle.idle();

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.peers.server;
 
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.tuning.Profile;
 import java.io.IOException;

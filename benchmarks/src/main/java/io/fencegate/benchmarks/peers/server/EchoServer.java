@@ -9,7 +9,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.benchmarks.peers.load.ServerLife;
-import io.fencegate.benchmarks.rig.PinnedLayout;
+import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.tuning.Profile;
 import java.io.IOException;
 import java.nio.file.Path;

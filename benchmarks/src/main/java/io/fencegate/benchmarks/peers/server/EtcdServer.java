@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers.server;
 
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers.server;
 
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Scratch;
 import java.io.IOException;
 
 /** Starts three members of one kind of server, which sync a write on a majority before it is acknowledged. Stateless. */

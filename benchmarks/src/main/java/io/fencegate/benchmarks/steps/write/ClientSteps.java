@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.steps.write;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -64,7 +64,7 @@ public class ClientSteps {
             payloadCrc = new PayloadCrc().compute(payload, 0, payloadLength);
             driver = new StepDriver();
             stream = driver.stream();
-            port = new Port(Doors.requests(stream.publication()), stream);
+            port = new Port(Internals.requests(stream.publication()), stream);
             writer = new WriterSession(
                     new Grant("benchmarks/steps", TOKEN, 7, 60_000, 0),
                     new WriteWindow(1 << 10, 1 << 20),
@@ -93,10 +93,10 @@ public class ClientSteps {
     /** Leads a writer's requests to the publisher that encodes them; at the end of a term it offers again, as a client does. */
     private static final class Port implements SessionPort {
         private final GatewayIdentity identity = new GatewayIdentity(1, 1);
-        private final Doors.Requests publisher;
+        private final Internals.Requests publisher;
         private final StepDriver.Stream stream;
 
-        Port(final Doors.Requests publisher, final StepDriver.Stream stream) {
+        Port(final Internals.Requests publisher, final StepDriver.Stream stream) {
             this.publisher = publisher;
             this.stream = stream;
         }
@@ -154,7 +154,7 @@ public class ClientSteps {
 
         @Override
         public void lose(final String reason) {
-            throw new WrongAnswerException("the session was lost: " + reason);
+            throw new WrongResponseException("the session was lost: " + reason);
         }
     }
 
@@ -165,7 +165,7 @@ public class ClientSteps {
 
         private final UnsafeBuffer payload =
                 new UnsafeBuffer(BufferUtil.allocateDirectAligned(PAYLOAD_LENGTH, Long.BYTES));
-        private final Told told = new Told();
+        private final Listener listener = new Listener();
         private StepDriver driver;
         private InlineGateway gateway;
         private FencegateClient caller;
@@ -177,14 +177,14 @@ public class ClientSteps {
             driver = new StepDriver();
             gateway = new InlineGateway(driver);
             caller = FencegateClient.connect(
-                    ClientConfig.of(driver.directory()).withGateway("aeron:ipc").withClientId(LineStage.CLIENT_ID));
-            writer = caller.openAsync(new Grant("benchmarks/steps", TOKEN, LineStage.CLIENT_ID, 60_000, 0));
-            driver.await("requests", () -> writer.poll(told, 1) >= 0 && gateway.isFound());
+                    ClientConfig.of(driver.directory()).withGateway("aeron:ipc").withClientId(EventLoopFixture.CLIENT_ID));
+            writer = caller.openAsync(new Grant("benchmarks/steps", TOKEN, EventLoopFixture.CLIENT_ID, 60_000, 0));
+            driver.await("requests", () -> writer.poll(listener, 1) >= 0 && gateway.isFound());
             gateway.admit(PAYLOAD_LENGTH);
             driver.await("open", () -> {
                 gateway.serve();
                 gateway.sync();
-                writer.poll(told, 1);
+                writer.poll(listener, 1);
                 return writer.state() == WriterState.OPEN;
             });
             driver.take();
@@ -192,42 +192,42 @@ public class ClientSteps {
 
         void offer() {
             final long sequence = writer.offer(payload, 0, PAYLOAD_LENGTH);
-            if (sequence != ++told.offered) {
-                throw new WrongAnswerException("sequence=" + told.offered + " offered=" + sequence);
+            if (sequence != ++listener.offered) {
+                throw new WrongResponseException("sequence=" + listener.offered + " offered=" + sequence);
             }
         }
 
         /** The gateway takes all in and answers; of what was not sent at the end of a term, the client sends the rest. */
         void serve() {
             while (gateway.serve() > 0) {
-                told.turns++;
+                listener.turns++;
             }
         }
 
         /** Tells the answers that are there. */
         void poll() {
-            while (writer.poll(told, Step.BATCH) > 0) {
-                told.turns++;
+            while (writer.poll(listener, Step.BATCH) > 0) {
+                listener.turns++;
             }
         }
 
         /** There and back. */
         void pass() {
-            while (told.accepted < told.offered) {
+            while (listener.accepted < listener.offered) {
                 gateway.serve();
-                writer.poll(told, 1);
+                writer.poll(listener, 1);
             }
         }
 
-        Told told() {
-            return told;
+        Listener listener() {
+            return listener;
         }
 
         /** Tells all writes. */
         void settle() {
-            while (told.accepted < told.offered) {
+            while (listener.accepted < listener.offered) {
                 serve();
-                writer.poll(told, Step.BATCH);
+                writer.poll(listener, Step.BATCH);
             }
             gateway.makeRoom();
         }
@@ -262,7 +262,7 @@ public class ClientSteps {
     }
 
     /** Hears what became of writes: accepted, each once and in order, or else it is a wrong answer. */
-    private static final class Told implements WriteListener {
+    private static final class Listener implements WriteListener {
         private long offered;
         private long accepted;
         private long turns;
@@ -270,7 +270,7 @@ public class ClientSteps {
         @Override
         public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
             if (sequence != ++accepted || verdict != Verdict.ACCEPTED) {
-                throw new WrongAnswerException(
+                throw new WrongResponseException(
                         "acknowledged=" + sequence + " expected=" + accepted + " verdict=" + verdict);
             }
         }
@@ -282,18 +282,18 @@ public class ClientSteps {
                 final long fenceToken,
                 final long fenceClientId,
                 final long sequenceExpected) {
-            throw new WrongAnswerException("refused=" + sequence + " verdict=" + verdict);
+            throw new WrongResponseException("refused=" + sequence + " verdict=" + verdict);
         }
 
         @Override
         public void onInDoubt(
                 final long sequence, final Verdict verdict, final long fenceToken, final long fenceClientId) {
-            throw new WrongAnswerException("inDoubt=" + sequence + " verdict=" + verdict);
+            throw new WrongResponseException("inDoubt=" + sequence + " verdict=" + verdict);
         }
 
         @Override
         public void onTimedOut(final long sequence) {
-            throw new WrongAnswerException("timedOut=" + sequence);
+            throw new WrongResponseException("timedOut=" + sequence);
         }
     }
 
@@ -312,7 +312,7 @@ public class ClientSteps {
         }
         final long sent = client.stream.publication().position() - start;
         if (sent < (long) Step.BATCH * client.payloadLength) {
-            throw new WrongAnswerException("sequence=" + client.sequence + " sentLength=" + sent);
+            throw new WrongResponseException("sequence=" + client.sequence + " sentLength=" + sent);
         }
         return client.sequence;
     }
@@ -332,7 +332,7 @@ public class ClientSteps {
             if (sequence != ++client.sequence
                     || writer.window().inFlight() != 1
                     || !writer.onAccepted(sequence, Verdict.ACCEPTED, 1, sequence)) {
-                throw new WrongAnswerException("sequence=" + client.sequence + " offered=" + sequence);
+                throw new WrongResponseException("sequence=" + client.sequence + " offered=" + sequence);
             }
             writer.window().remove();
         }
@@ -350,7 +350,7 @@ public class ClientSteps {
         for (int i = 0; i < Step.BATCH; i++) {
             client.offer();
         }
-        return client.told().offered;
+        return client.listener().offered;
     }
 
     /**
@@ -363,7 +363,7 @@ public class ClientSteps {
     @Benchmark
     public long fencedWriterPoll(final Answered client) {
         client.poll();
-        return client.told().accepted;
+        return client.listener().accepted;
     }
 
     /**
@@ -379,6 +379,6 @@ public class ClientSteps {
             client.offer();
             client.pass();
         }
-        return client.told().accepted;
+        return client.listener().accepted;
     }
 }

@@ -5,7 +5,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.codecs.GatewayStreams;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -23,7 +23,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
     private final Subscription requests;
     private Image image;
     private ExclusivePublication answers;
-    private LineStage line;
+    private EventLoopFixture line;
 
     InlineGateway(final StepDriver driver) {
         this.driver = driver;
@@ -44,7 +44,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
                                 + "|response-correlation-id=" + image.correlationId(),
                         GatewayStreams.ANSWERS_ID);
         driver.await("client", answers::isConnected);
-        line = new LineStage(payloadLength, answers);
+        line = new EventLoopFixture(payloadLength, answers);
     }
 
     /** Serves what has come, as a turn of the line does. @return requests and answers */
@@ -65,7 +65,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         final long startNs = System.nanoTime();
         while (answers.availableWindow() < StepDriver.TERM_LENGTH >> 2) {
             if (System.nanoTime() - startNs > ROOM_DEADLINE_NS) {
-                throw new WrongAnswerException("the response publication is full: window=" + answers.availableWindow());
+                throw new WrongResponseException("the response publication is full: window=" + answers.availableWindow());
             }
             driver.work();
         }
@@ -74,7 +74,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         try {
-            Doors.onMessage(line.adapter, line.session, buffer, offset, length);
+            Internals.onMessage(line.adapter, line.session, buffer, offset, length);
         } catch (final Throwable thrown) {
             throw new IllegalStateException(thrown);
         }

@@ -38,7 +38,7 @@ public record Step(String thread, String label, Class<?> type, String method, St
             line("whole write, 64 B, 1 resource", "wholeWrite"),
             client("FencedWriter.poll (ResponseDecoder, onAccepted, listener)", "fencedWriterPoll"),
             new Step("both", "round trip in one thread, 64 B", ClientSteps.class, "roundTripInOneThread", "", ""),
-            law("Sealer.verifies (each open)", "sealVerifies", "", ""));
+            rules("Sealer.verifies (each open)", "sealVerifies", "", ""));
 
     /** Those that lead through journal or session. */
     private static final List<String> LONG_PATHS = List.of(
@@ -56,19 +56,19 @@ public record Step(String thread, String label, Class<?> type, String method, St
     }
 
     private static Step line(final String label, final String method) {
-        return new Step(LINE, label, LineSteps.class, method, "", "");
+        return new Step(LINE, label, EventLoopSteps.class, method, "", "");
     }
 
-    private static Step law(final String label, final String method, final String parameter, final String value) {
-        return new Step(LINE, label, LawSteps.class, method, parameter, value);
+    private static Step rules(final String label, final String method, final String parameter, final String value) {
+        return new Step(LINE, label, RulesSteps.class, method, parameter, value);
     }
 
     private static Step table(final String resources, final String value) {
-        return law("FenceTable.checkWrite, " + resources + " resources, random", "tableCheckWrite", "resources", value);
+        return rules("FenceTable.checkWrite, " + resources + " resources, random", "tableCheckWrite", "resources", value);
     }
 
     private static Step crc(final String length, final String value) {
-        return law("PayloadCrc.compute, " + length, "payloadCrc", "payloadLength", value);
+        return rules("PayloadCrc.compute, " + length, "payloadCrc", "payloadLength", value);
     }
 
     /** How many times as many iterations it needs to warm up: a long path through the code is compiled later. */

@@ -6,7 +6,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -131,7 +131,7 @@ final class StepDriver implements AutoCloseable {
         /** What was not sent is offered again, as long as it was not for want of room. */
         void checkRoom() {
             if (publication.availableWindow() < TERM_LENGTH >> 2) {
-                throw new WrongAnswerException("the publication is full: window=" + publication.availableWindow());
+                throw new WrongResponseException("the publication is full: window=" + publication.availableWindow());
             }
         }
 

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.steps.write;
 
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.rig.WrongAnswerException;
+import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
@@ -18,7 +18,7 @@ class LoopTest {
 
     @Test
     void aStallIsChargedToEveryMessageThatShouldHaveBeenSentDuringIt() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         subject.stallFromNs = 100 * MS;
         subject.stallToNs = 400 * MS;
         final LoopResult result = open(subject, RATE, 1_000 * MS);
@@ -27,14 +27,14 @@ class LoopTest {
         // Due at 100.0, 100.1 … 399.9 ms, answered at 400: those due more than 50 ms before that waited more than 50
         // ms.
         assertEquals(RATE * 0.250, above(result.histogram(), 50 * MS), 25);
-        assertEquals(RATE * 0.300, above(result.histogram(), 2 * ScriptedSubject.SERVICE_NS), 30);
+        assertEquals(RATE * 0.300, above(result.histogram(), 2 * ScriptedSystem.SERVICE_NS), 30);
         assertEquals(300 * MS, result.histogram().getMaxValue(), MS);
         assertEquals("", result.missed(RATE));
     }
 
     @Test
     void aStallIsChargedToThoseTooThatAFullWindowKeptFromBeingSent() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         subject.windowMax = 8;
         subject.stallFromNs = 100 * MS;
         subject.stallToNs = 400 * MS;
@@ -46,7 +46,7 @@ class LoopTest {
 
     @Test
     void aClosedLoopSeesTheSameStallOnce() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         subject.stallFromNs = 100 * MS;
         subject.stallToNs = 400 * MS;
         final ClosedLoop loop = new ClosedLoop(subject, subject, () -> false);
@@ -56,7 +56,7 @@ class LoopTest {
 
     @Test
     void aRateThatWasNotHeldIsSaid() {
-        final ScriptedSubject slow = new ScriptedSubject(1);
+        final ScriptedSystem slow = new ScriptedSystem(1);
         slow.windowMax = 1;
         // One at a time, each two steps of a microsecond at best: half a million a second, not ten.
         final LoopResult result = open(slow, 10_000_000, 10 * MS);
@@ -67,7 +67,7 @@ class LoopTest {
 
     @Test
     void aSenderThatFellFarBehindHasMissedItsRateThoughItCaughtUp() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         subject.windowMax = 8;
         subject.stallFromNs = 100 * MS;
         subject.stallToNs = 700 * MS;
@@ -78,27 +78,27 @@ class LoopTest {
 
     @Test
     void aWrongAnswerEndsTheRun() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
-        subject.wrongAnswerAt = 17;
-        assertThrows(WrongAnswerException.class, () -> open(subject, RATE, 1_000 * MS));
-        final ScriptedSubject other = new ScriptedSubject(1);
-        other.wrongAnswerAt = 17;
+        final ScriptedSystem subject = new ScriptedSystem(1);
+        subject.wrongResponseAt = 17;
+        assertThrows(WrongResponseException.class, () -> open(subject, RATE, 1_000 * MS));
+        final ScriptedSystem other = new ScriptedSystem(1);
+        other.wrongResponseAt = 17;
         final ClosedLoop loop = new ClosedLoop(other, other, () -> false);
-        assertThrows(WrongAnswerException.class, () -> loop.run(other, 100, Long.MAX_VALUE));
+        assertThrows(WrongResponseException.class, () -> loop.run(other, 100, Long.MAX_VALUE));
     }
 
     @Test
     void aSubjectThatFallsSilentEndsTheRun() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         subject.stepNs = MS;
         subject.stallFromNs = 100 * MS;
-        final Exception silent = assertThrows(WrongAnswerException.class, () -> open(subject, 100, 1_000 * MS));
+        final Exception silent = assertThrows(WrongResponseException.class, () -> open(subject, 100, 1_000 * MS));
         assertTrue(silent.getMessage().contains("no response"), silent::getMessage);
     }
 
     @Test
     void writersTakeTurns() {
-        final ScriptedSubject subject = new ScriptedSubject(3);
+        final ScriptedSystem subject = new ScriptedSystem(3);
         final LoopResult result = open(subject, 1_000, 7 * MS);
         assertEquals(List.of(0, 1, 2, 0, 1, 2, 0), subject.offers);
         assertEquals(7, result.histogram().getTotalCount());
@@ -106,18 +106,18 @@ class LoopTest {
 
     @Test
     void everyWriterOfAClosedLoopHasOneMessageUnderWay() {
-        final ScriptedSubject subject = new ScriptedSubject(3);
+        final ScriptedSystem subject = new ScriptedSystem(3);
         final ClosedLoop loop = new ClosedLoop(subject, subject, () -> false);
         loop.run(subject, 6, Long.MAX_VALUE);
         assertEquals(List.of(0, 1, 2, 0, 1, 2), subject.offers);
         assertEquals(6, loop.result().histogram().getTotalCount());
         assertEquals(
-                ScriptedSubject.SERVICE_NS, loop.result().histogram().getMaxValue(), ScriptedSubject.SERVICE_NS / 100);
+                ScriptedSystem.SERVICE_NS, loop.result().histogram().getMaxValue(), ScriptedSystem.SERVICE_NS / 100);
     }
 
     @Test
     void aStoppedRunHasWhatItHasAndSaysSo() {
-        final ScriptedSubject subject = new ScriptedSubject(1);
+        final ScriptedSystem subject = new ScriptedSystem(1);
         final AtomicInteger asked = new AtomicInteger();
         final OpenLoop loop = new OpenLoop(RATE, subject, subject, () -> asked.incrementAndGet() > 3);
         loop.run(subject, 10_000 * MS);
@@ -127,7 +127,7 @@ class LoopTest {
         assertEquals(loop.result().sent(), loop.result().histogram().getTotalCount());
     }
 
-    private static LoopResult open(final ScriptedSubject subject, final double rate, final long durationNs) {
+    private static LoopResult open(final ScriptedSystem subject, final double rate, final long durationNs) {
         final OpenLoop loop = new OpenLoop(rate, subject, subject, () -> false);
         loop.run(subject, durationNs);
         return loop.result();

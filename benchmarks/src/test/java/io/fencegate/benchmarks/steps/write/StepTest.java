@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.rig.Effort;
-import io.fencegate.benchmarks.rig.Idling;
-import io.fencegate.benchmarks.rig.Results;
-import io.fencegate.benchmarks.rig.Run;
-import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Results;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class StepTest {
     @Test
     void everyBenchmarkIsAStepAndEveryStepABenchmark() {
         final TreeSet<String> benchmarks = new TreeSet<>();
-        for (final Class<?> type : List.of(LawSteps.class, LineSteps.class, ClientSteps.class)) {
+        for (final Class<?> type : List.of(RulesSteps.class, EventLoopSteps.class, ClientSteps.class)) {
             Arrays.stream(type.getDeclaredMethods())
                     .filter(method -> method.isAnnotationPresent(Benchmark.class))
                     .map(Method::getName)
@@ -57,7 +57,7 @@ class StepTest {
 
     @Test
     void aStepThatIsNotThereFails() throws IOException {
-        final List<Measure> rows = measure(new Step("line", "none", LineSteps.class, "none", "", ""), false);
+        final List<Measure> rows = measure(new Step("line", "none", EventLoopSteps.class, "none", "", ""), false);
         assertEquals(Outcome.FAILED, rows.get(0).outcome(), rows::toString);
     }
 
@@ -70,7 +70,7 @@ class StepTest {
     private List<Measure> measure(final Step step, final boolean isStopped) throws IOException {
         final Run run = new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> isStopped, what -> {});
         try (Scratch scratch = run.scratch()) {
-            return StepsRig.measure(run, new StepRuns(scratch, 1, 1, 1, 20), List.of(step));
+            return StepsBenchmark.measure(run, new StepRuns(scratch, 1, 1, 1, 20), List.of(step));
         }
     }
 

@@ -1,0 +1,144 @@
+package io.fencegate.benchmarks.epsilon;
+
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.throughput.DiskSpace;
+import io.fencegate.benchmarks.throughput.ResponseTimeout;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * How many writes a gateway process takes that never gives memory back: whatever it allocates for a write, for a turn of
+ * its threads or for a second of its life stays in a heap of 128 MiB.
+ *
+ * <p>The gateway is the shipped role in a process of its own, and so is its media driver; one client thread in this process
+ * has one writer, keeps as many writes under way as a gateway lets a session have, and checks every answer. The last write
+ * is read back. Nothing is timed. Neither the driver's allocation nor the client's is in it.
+ */
+public final class EpsilonBenchmark implements Benchmark {
+    private static final int MESSAGE_LENGTH = 64;
+    private static final int OFFERS_PER_TURN = 64;
+    private static final int TURNS_PER_LOOK = 256;
+    private static final long WRITES_PER_TELL = 250_000;
+
+    private final DiskSpace diskSpace;
+    private final long wanted;
+
+    /** On the real disk, as many writes as the effort says. */
+    public EpsilonBenchmark() {
+        this(DiskSpace.ofSystem(), 0);
+    }
+
+    /** On some disk, so many writes; 0: as the effort says. */
+    EpsilonBenchmark(final DiskSpace diskSpace, final long wanted) {
+        this.diskSpace = diskSpace;
+        this.wanted = wanted;
+    }
+
+    @Override
+    public String name() {
+        return "epsilon";
+    }
+
+    @Override
+    public String description() {
+        return "writes accepted by a gateway with a 128 MiB heap and no garbage collection";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of("P6");
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        final long writes = wanted > 0 ? wanted : writes(run.effort());
+        final Optional<String> lack = diskSpace.lacks(run.directory(), DiskSpace.journaled(writes, MESSAGE_LENGTH));
+        if (lack.isPresent()) {
+            return List.of(EpsilonResult.refused(lack.get()));
+        }
+        try (Scratch scratch = run.scratch();
+                EpsilonGateway gateway = new EpsilonGateway(scratch.directory())) {
+            scratch.include(Path.of(gateway.aeronDirectory()));
+            return List.of(feed(run, gateway, writes).row());
+        }
+    }
+
+    private static EpsilonResult feed(final Run run, final EpsilonGateway gateway, final long wanted) throws IOException {
+        try (FencegateClient client = FencegateClient.connect(
+                        ClientConfig.of(gateway.aeronDirectory()).withGateway(gateway.channel()));
+                WriteStream stream = new WriteStream(client, "benchmarks/epsilon", MESSAGE_LENGTH)) {
+            final ResponseTimeout timeout = new ResponseTimeout(run.idling().strategy());
+            final boolean first = pump(run, gateway, stream, timeout, wanted / EpsilonResult.FIRST_PART);
+            final OptionalLong heapAtFirst = first ? gateway.heap().used() : OptionalLong.empty();
+            final boolean all = first && pump(run, gateway, stream, timeout, wanted);
+            if (all) {
+                stream.verifyLast();
+            }
+            final boolean died = !gateway.isAlive();
+            final String words = died && !run.isStopped() ? gateway.lastOutput() : "";
+            return new EpsilonResult(
+                    kind(all, run.isStopped(), words),
+                    wanted,
+                    stream.acknowledged(),
+                    heapAtFirst,
+                    gateway.heap().used(),
+                    words);
+        }
+    }
+
+    private static EpsilonResult.Kind kind(final boolean all, final boolean stopped, final String words) {
+        if (all) {
+            return EpsilonResult.Kind.REACHED;
+        }
+        if (stopped) {
+            return EpsilonResult.Kind.STOPPED;
+        }
+        return EpsilonGateway.isOutOfMemory(words) ? EpsilonResult.Kind.OUT_OF_MEMORY : EpsilonResult.Kind.DIED;
+    }
+
+    /** Writes until so many are acknowledged; false if the gateway died or the user had enough before. */
+    private static boolean pump(
+            final Run run,
+            final EpsilonGateway gateway,
+            final WriteStream stream,
+            final ResponseTimeout timeout,
+            final long last) {
+        long toldAt = stream.acknowledged();
+        int turns = 0;
+        while (stream.acknowledged() < last) {
+            int workCount = 0;
+            while (workCount < OFFERS_PER_TURN && stream.offered() < last && stream.offer()) {
+                workCount++;
+            }
+            workCount += stream.poll();
+            turns++;
+            if (turns % TURNS_PER_LOOK == 0 && (run.isStopped() || !gateway.isAlive())) {
+                return false;
+            }
+            if (stream.acknowledged() - toldAt >= WRITES_PER_TELL) {
+                toldAt = stream.acknowledged();
+                run.reportProgress(toldAt + " writes");
+            }
+            timeout.after(workCount);
+        }
+        return true;
+    }
+
+    private static long writes(final Effort effort) {
+        return switch (effort) {
+            case SMOKE -> 20_000;
+            case QUICK -> 2_000_000;
+            case FULL -> EpsilonResult.GOAL;
+        };
+    }
+}

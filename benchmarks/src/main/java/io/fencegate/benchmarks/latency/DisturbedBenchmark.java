@@ -1,0 +1,294 @@
+package io.fencegate.benchmarks.latency;
+
+import io.fencegate.benchmarks.latency.loop.LoopResult;
+import io.fencegate.benchmarks.latency.loop.OpenLoop;
+import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
+import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.measure.Measure.Names;
+import io.fencegate.benchmarks.measure.StolenTime;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.harness.Paired;
+import io.fencegate.journal.JournalConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Writes at a stated rate over IPC, latency from the time at which each should have been sent, while something else happens
+ * to the journal, against the same without, in turns. One writer, durability {@code process}. Goal: P12, which is reported
+ * and not judged.
+ *
+ * <ul>
+ *   <li>Another thread syncs the journal, or reads it for an audit, or writes checkpoints, or the gateway replays it to
+ *       another client; and the same gateway is left alone in every other block.
+ *   <li>The journal goes on in its next segment, of the length that it has unless told otherwise, about once in a block of
+ *       messages of 1 KiB, while that of another gateway outlasts the run. Then the same with the shortest segments that
+ *       there are, which last 50 ms at the full rate.
+ * </ul>
+ *
+ * <p>The disturbing thread wants a core too. Where there are fewer than three, client and line yield instead of spinning,
+ * in all blocks alike, so that the figures show what the disturbance does to the journal and the disk, and not only that
+ * one core is missing; some of that remains. Where the host took cores away from a virtual machine, the pairs of blocks that
+ * it left whole are told beside all of them. A block holds few messages above p99.99: at this rate and length one to
+ * four. What was disturbed is counted; a disturbance that did nothing fails the rig.
+ *
+ * <p>Left out: an audit by another process, whose reads are the same; a change of generation, which only a start makes.
+ */
+public final class DisturbedBenchmark implements Benchmark {
+    private static final String ID = "P12";
+    private static final long RATE = 20_000;
+
+    /** Threads that sleep do not hold the rate: then an eighth as many messages leave, each eight times as long. */
+    private static final int FEWER_ASLEEP = 8;
+
+    /** A block from which more was stolen tells more of the host than of the journal. */
+    private static final long STOLEN_MAX_MS = 10;
+
+    private static final int CORES_WANTED = 3;
+    private static final int LONG_MESSAGE_LENGTH = 1024;
+    private static final long SHORT_SEGMENT_LENGTH = 1 << 20;
+    private static final long ENDLESS_SEGMENT_LENGTH = 1 << 30;
+
+    /** So many long ones fill a segment of the shortest kind and more, and one of 64 MiB. */
+    private static final long MESSAGES_MIN = 2_000;
+
+    private static final long MESSAGES_OF_SEGMENT = 70_000;
+
+    /** So many with as many messages do not fill the segment that is not to change. */
+    private static final int SEGMENTS_BLOCKS = 8;
+
+    private static final int SEGMENTS_WARM_UP_BLOCKS = 4;
+
+    private static final double[] PERCENTILES = {99.9, 99.99};
+    private static final Names NAMES = new Names("disturbed", "undisturbed");
+
+    /**
+     * What a block saw.
+     *
+     * @param result latencies
+     * @param stolenMs by the host, of all cores together, in milliseconds
+     */
+    private record Block(LoopResult result, long stolenMs) {}
+
+    /**
+     * What happens to a journal.
+     *
+     * @param name in files
+     * @param words behind "while"
+     * @param counted what is counted of it
+     * @param messageLength in bytes
+     * @param messagesMin in a block: fewer might not meet it
+     */
+    private record Case(String name, String words, String counted, int messageLength, long messagesMin) {
+        private static final Case SYNC =
+                new Case("sync", "another thread syncs", "filesSynced", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case AUDIT =
+                new Case("audit", "another thread audits", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case REPLAY =
+                new Case("replay", "the gateway replays", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case SEGMENTS = new Case(
+                "segments", "segments of 64 MiB change", "segmentsBegun", LONG_MESSAGE_LENGTH, MESSAGES_OF_SEGMENT);
+        private static final Case SHORT_SEGMENTS = new Case(
+                "short-segments", "segments of 1 MiB change", "segmentsBegun", LONG_MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case CHECKPOINT = new Case(
+                "checkpoint", "another thread writes checkpoints", "checkpoints", LONG_MESSAGE_LENGTH, MESSAGES_MIN);
+    }
+
+    @Override
+    public String name() {
+        return "disturbed";
+    }
+
+    @Override
+    public String description() {
+        return "tail latency at a fixed rate, with and without syncs, audits, replays, checkpoints and segment rolls";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of(ID);
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        final Idling idling =
+                run.idling() == Idling.SPIN && Runtime.getRuntime().availableProcessors() < CORES_WANTED
+                        ? Idling.YIELD
+                        : run.idling();
+        final List<Measure> rows = new ArrayList<>();
+        try (Scratch scratch = run.scratch();
+                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+            scratch.include(driver.directory());
+            final SystemConfig config =
+                    SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength() * fewer(idling), idling);
+            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+                driver.take();
+                rows.addAll(measure(run, idling, Case.SYNC, Disturbance.sync(gateway.journal()), gateway, gateway));
+                rows.addAll(measure(run, idling, Case.AUDIT, Disturbance.audit(gateway.journal()), gateway, gateway));
+                rows.addAll(measure(run, idling, Case.REPLAY, Disturbance.replay(gateway), gateway, gateway));
+            }
+        }
+        if (run.effort() != Effort.SMOKE) {
+            rows.addAll(acrossSegments(run, idling, Case.SEGMENTS, JournalConfig.SEGMENT_LENGTH_DEFAULT));
+        }
+        rows.addAll(acrossSegments(run, idling, Case.SHORT_SEGMENTS, SHORT_SEGMENT_LENGTH));
+        return rows;
+    }
+
+    /** Two gateways with a media driver each: on one they would hear each other's clients. */
+    private static List<Measure> acrossSegments(
+            final Run run, final Idling idling, final Case changes, final long segmentLength) throws Exception {
+        final List<Measure> rows = new ArrayList<>();
+        try (Scratch scratch = run.scratch();
+                LatencyDriver driver = LatencyDriver.launch(Transport.IPC);
+                LatencyDriver steadyDriver = LatencyDriver.launch(Transport.IPC)) {
+            scratch.include(driver.directory());
+            scratch.include(steadyDriver.directory());
+            final int length = changes.messageLength() * fewer(idling);
+            final SystemConfig config = SystemConfig.of(driver, scratch.directory(), length, idling)
+                    .withSegments(segmentLength);
+            final SystemConfig steadyConfig = SystemConfig.of(
+                            steadyDriver, scratch.directory().resolve("steady"), length, idling)
+                    .withSegments(ENDLESS_SEGMENT_LENGTH);
+            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+                driver.take();
+                try (GatewayUnderTest steady = new GatewayUnderTest(steadyConfig)) {
+                    steadyDriver.take();
+                    final Disturbance segments = Disturbance.segments(gateway.journal());
+                    rows.addAll(measure(run, idling, changes, segments, gateway, steady));
+                }
+                if (changes == Case.SHORT_SEGMENTS) {
+                    final Disturbance checkpoint = Disturbance.checkpoint(gateway.journal());
+                    rows.addAll(measure(run, idling, Case.CHECKPOINT, checkpoint, gateway, gateway));
+                }
+            }
+        }
+        return rows;
+    }
+
+    private static List<Measure> measure(
+            final Run run,
+            final Idling idling,
+            final Case disturbed,
+            final Disturbance disturbance,
+            final GatewayUnderTest gateway,
+            final GatewayUnderTest undisturbed)
+            throws Exception {
+        run.reportProgress(disturbed.name());
+        final long rate = RATE / fewer(idling);
+        // Blocks are short and never cut short; the turns end when the run is stopped.
+        final OpenLoop loop = new OpenLoop(rate, idling.strategy(), () -> false);
+        final long blockNs = Math.max(
+                TimeUnit.MILLISECONDS.toNanos(blockMs(run)), TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
+        final long[] done = {0};
+        final Paired<Block> pairs = run.turns(warmUpBlocks(run, disturbed), blocks(run, disturbed))
+                .run(
+                        () -> {
+                            disturbance.begin();
+                            try {
+                                return block(loop, gateway, blockNs);
+                            } finally {
+                                done[0] += disturbance.end();
+                            }
+                        },
+                        () -> block(loop, undisturbed, blockNs));
+        if (!pairs.isEmpty()) {
+            run.results().histogram("disturbed-" + disturbed.name(), "disturbed", merged(pairs.subjects()));
+            run.results().histogram("disturbed-" + disturbed.name(), "undisturbed", merged(pairs.baselines()));
+        }
+        final String what = "write, IPC, " + disturbed.messageLength() * fewer(idling) + " B, open loop at " + rate
+                + "/s, while " + disturbed.words();
+        final String note = "idle=" + idling + " messagesInBlock=" + blockNs * rate / 1_000_000_000L + " "
+                + disturbed.counted() + "=" + done[0];
+        final Paired<Block> whole = pairs.where(block -> block.stolenMs() <= STOLEN_MAX_MS);
+        final List<Measure> rows = new ArrayList<>();
+        for (final double percentile : PERCENTILES) {
+            rows.add(row(pairs, what, rate, percentile).withNote(note));
+            if (!whole.isEmpty() && whole.subjects().size() < pairs.subjects().size()) {
+                rows.add(row(whole, what + ", and the host leaves the cores alone", rate, percentile)
+                        .withNote("pairs=" + whole.subjects().size() + " of "
+                                + pairs.subjects().size() + " stolenMs<=" + STOLEN_MAX_MS));
+            }
+        }
+        return rows;
+    }
+
+    private static int fewer(final Idling idling) {
+        return idling == Idling.BACKOFF ? FEWER_ASLEEP : 1;
+    }
+
+    private static Block block(final OpenLoop loop, final GatewayUnderTest gateway, final long blockNs) {
+        final long stolenBeforeMs = StolenTime.totalMs();
+        gateway.resume();
+        try {
+            loop.run(gateway, blockNs);
+        } finally {
+            gateway.pause();
+        }
+        return new Block(loop.result(), StolenTime.totalMs() - stolenBeforeMs);
+    }
+
+    private static Measure row(
+            final Paired<Block> pairs, final String words, final long rate, final double percentile) {
+        final String what = words + ": p" + percentile;
+        final String missed = Stream.concat(pairs.baselines().stream(), pairs.subjects().stream())
+                .map(block -> block.result().missed(rate))
+                .filter(reason -> !reason.isEmpty())
+                .findFirst()
+                .orElse("");
+        if (!missed.isEmpty()) {
+            return Measure.failed(ID, what, Goal.reported(), missed)
+                    .withNote("seen all the same, medians in ns: disturbed="
+                            + pairs.subject(block -> at(block, percentile)).median() + " undisturbed="
+                            + pairs.baseline(block -> at(block, percentile)).median());
+        }
+        return Measure.ratio(ID, what, Goal.reported(), pairs, block -> at(block, percentile), NAMES, "ns");
+    }
+
+    private static double at(final Block block, final double percentile) {
+        return block.result().histogram().getValueAtPercentile(percentile);
+    }
+
+    private static Histogram merged(final List<Block> blocks) {
+        final Histogram all = blocks.get(0).result().histogram().copy();
+        blocks.subList(1, blocks.size()).forEach(block -> all.add(block.result().histogram()));
+        return all;
+    }
+
+    /** The first changes of segment are new to the compiler as well, and it wants a core. */
+    private static int warmUpBlocks(final Run run, final Case disturbed) {
+        if (run.effort() == Effort.SMOKE) {
+            return 0;
+        }
+        return disturbed == Case.SEGMENTS ? SEGMENTS_WARM_UP_BLOCKS : 1;
+    }
+
+    private static int blocks(final Run run, final Case disturbed) {
+        if (disturbed == Case.SEGMENTS) {
+            return SEGMENTS_BLOCKS;
+        }
+        return switch (run.effort()) {
+            case SMOKE -> 1;
+            case QUICK -> 10;
+            case FULL -> 12;
+        };
+    }
+
+    private static long blockMs(final Run run) {
+        return switch (run.effort()) {
+            case SMOKE -> 100;
+            case QUICK -> 500;
+            case FULL -> 1_500;
+        };
+    }
+}

@@ -1,0 +1,141 @@
+package io.fencegate.benchmarks.latency;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.latency.system.LocalMembers;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.FencegateClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * P5 for a replicated gateway: the bytes that the service threads of three members in this JVM allocate per write, with
+ * one pending write and with many. That includes the duty cycles of the media driver that these threads run.
+ */
+public final class MemberAllocationBenchmark implements Benchmark {
+    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final int MESSAGE_LENGTH = 64;
+    private static final long ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final List<Integer> WINDOWS = List.of(64, 1);
+
+    @Override
+    public String name() {
+        return "members";
+    }
+
+    @Override
+    public String description() {
+        return "allocation per write on the service threads of a replicated gateway";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of("P5");
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        try (Scratch scratch = run.scratch();
+                Scratch buffers = new Scratch(Files.isWritable(MEMORY) ? MEMORY : run.directory());
+                LocalMembers members = new LocalMembers(scratch.directory(), buffers.directory());
+                MediaDriver driver = EmbeddedDriver.launch();
+                FencegateClient client = FencegateClient.connect(ClientConfig.of(driver.aeronDirectoryName())
+                        .withGateway(members.channel())
+                        .withTimeouts(WriteStream.TIMEOUT_NS, ATTEMPT_TIMEOUT_NS, WriteStream.TIMEOUT_NS));
+                WriteStream stream = new WriteStream(client, "members", MESSAGE_LENGTH)) {
+            final List<Measure> rows = new ArrayList<>();
+            for (final int window : WINDOWS) {
+                rows.addAll(measure(run, members, stream, window));
+            }
+            if (stream.acknowledged() > 0) {
+                stream.verifyLast();
+            }
+            return rows;
+        }
+    }
+
+    private static List<Measure> measure(
+            final Run run, final LocalMembers members, final WriteStream stream, final int window) {
+        final Size size = Size.of(run.effort());
+        final int writes = window == 1 ? size.writes() : size.writes() * Size.PIPELINED_FACTOR;
+        boolean isClean = false;
+        for (int i = 0; i < size.warmupsMax() && !isClean && !run.isStopped(); i++) {
+            run.reportProgress("warming up, window=" + window);
+            final Block block = block(members, stream, writes, window);
+            isClean = block.leaderBytes() + block.followerBytes() == 0;
+        }
+        final List<Block> blocks = new ArrayList<>();
+        while (blocks.size() < size.blocks() && !run.isStopped()) {
+            run.reportProgress("window=" + window);
+            blocks.add(block(members, stream, writes, window));
+        }
+        final String what = "allocation per replicated write, window=" + window + ", on the service ";
+        return List.of(
+                Allocations.row(
+                        what + "thread of the leader", blocks, size.blocks(), Block::leaderBytes, Block::writes),
+                Allocations.row(
+                        what + "threads of both followers",
+                        blocks,
+                        size.blocks(),
+                        Block::followerBytes,
+                        Block::writes));
+    }
+
+    private static Block block(
+            final LocalMembers members, final WriteStream stream, final int writes, final int window) {
+        final int leader = members.leader();
+        final List<Allocations> threads =
+                members.serviceThreads().stream().map(Allocations::new).toList();
+        threads.forEach(Allocations::begin);
+        write(stream, writes, window);
+        members.awaitApplied();
+        threads.forEach(Allocations::end);
+        if (leader < 0 || members.leader() != leader) {
+            throw new WrongResponseException(
+                    "an election invalidated the block: before=" + leader + " after=" + members.leader());
+        }
+        final long leaderBytes = threads.get(leader).ofOther();
+        return new Block(
+                writes,
+                leaderBytes,
+                threads.stream().mapToLong(Allocations::ofOther).sum() - leaderBytes);
+    }
+
+    /** The writer's own timeout ends the loop if the gateway stops responding. */
+    private static void write(final WriteStream stream, final int writes, final int window) {
+        final IdleStrategy idle = ClientConfig.IDLE_STRATEGIES_DEFAULT.get();
+        final long last = stream.offered() + writes;
+        while (stream.acknowledged() < last) {
+            int workCount = 0;
+            while (stream.offered() < last && stream.offered() - stream.acknowledged() < window && stream.offer()) {
+                workCount++;
+            }
+            idle.idle(workCount + stream.poll());
+        }
+    }
+
+    private record Block(long writes, long leaderBytes, long followerBytes) {}
+
+    private record Size(int warmupsMax, int blocks, int writes) {
+        static final int PIPELINED_FACTOR = 10;
+
+        static Size of(final Effort effort) {
+            return switch (effort) {
+                case SMOKE -> new Size(1, 2, 50);
+                case QUICK -> new Size(10, 10, 1_000);
+                case FULL -> new Size(20, 10, 2_000);
+            };
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.fencegate.benchmarks.latency;
+
+import io.fencegate.benchmarks.latency.loop.ClosedLoop;
+import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
+import io.fencegate.benchmarks.latency.system.IdleSessions;
+import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.measure.Measure.Names;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.harness.Paired;
+import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.session.SessionLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/**
+ * The round trip of a write over IPC beside a thousand idle sessions, against the same write alone: two gateways with one
+ * writer each, one of them with the sessions too, each on a media driver of its own and with a journal of its own, in
+ * turns; a block ends after so many messages, or half a second. Closed loop, 64 bytes, durability {@code process}. Goal: P13.
+ *
+ * <p>Each session is one of the client library's, was welcomed by the gateway, and is still there at the end: both sides
+ * are asked. Its client is silent while blocks are measured, so its session is never late: the gateway's patience is
+ * raised to an hour. The driver of the many has two thousand more streams to look after: that is a part of their cost,
+ * and in the ratio. So that memory is bounded, term buffers take it only as they are written to, in both gateways, and
+ * warm-up passes through those of the writer. A run for figures that are published does the same beside 4,000.
+ */
+public final class SessionsBenchmark implements Benchmark {
+    private static final int SESSIONS = 1_000;
+    private static final int SESSIONS_MORE = 4_000;
+    private static final int SESSIONS_SMOKE = 20;
+    private static final int WARMUPS = 2;
+    private static final long BLOCK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
+    private static final Goal GOAL = Goal.atMost(1.1);
+    private static final Names NAMES = new Names("beside sessions", "alone");
+
+    @Override
+    public String name() {
+        return "sessions";
+    }
+
+    @Override
+    public String description() {
+        return "round trip of one writer over IPC, with and without 1,000 idle sessions";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of("P13");
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        return switch (run.effort()) {
+            case SMOKE -> beside(run, SESSIONS_SMOKE, Goal.reported());
+            case QUICK -> beside(run, SESSIONS, GOAL);
+            case FULL -> {
+                final List<Measure> rows = new ArrayList<>(beside(run, SESSIONS, GOAL));
+                rows.addAll(beside(run, SESSIONS_MORE, Goal.reported()));
+                yield rows;
+            }
+        };
+    }
+
+    private static List<Measure> beside(final Run run, final int count, final Goal goal) throws Exception {
+        final SessionLimits defaults = SessionLimits.DEFAULT;
+        final SessionLimits limits = new SessionLimits(
+                Math.max(defaults.sessionsMax(), count + 1),
+                defaults.answersPendingMax(),
+                TIMEOUT_NS,
+                TIMEOUT_NS,
+                defaults.refusalsPerSecond());
+        try (Scratch scratch = run.scratch();
+                LatencyDriver driver = LatencyDriver.sparse(Transport.IPC);
+                LatencyDriver other = LatencyDriver.sparse(Transport.IPC)) {
+            scratch.include(driver.directory());
+            scratch.include(other.directory());
+            final SystemConfig many = SystemConfig.of(
+                            driver, scratch.directory().resolve("many"), RoundTripBenchmark.MESSAGE_LENGTH, run.idling())
+                    .withSessions(limits);
+            final SystemConfig one = SystemConfig.of(
+                            other, scratch.directory().resolve("one"), RoundTripBenchmark.MESSAGE_LENGTH, run.idling())
+                    .withSessions(limits);
+            try (GatewayUnderTest alone = new GatewayUnderTest(one);
+                    GatewayUnderTest beside = new GatewayUnderTest(many)) {
+                return measure(run, beside, alone, driver, count, goal);
+            }
+        }
+    }
+
+    private static List<Measure> measure(
+            final Run run,
+            final GatewayUnderTest beside,
+            final GatewayUnderTest alone,
+            final LatencyDriver driver,
+            final int count,
+            final Goal goal)
+            throws Exception {
+        run.reportProgress("beginning sessions");
+        beside.resume();
+        try (IdleSessions sessions = new IdleSessions(beside, driver, count, run::isStopped)) {
+            final boolean isStopped = run.isStopped();
+            beside.pause();
+            if (!isStopped) {
+                check(sessions, beside, count);
+            }
+            final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
+            final int messages = messages(run);
+            run.reportProgress("sessions=" + count);
+            final Paired<Histogram> pairs = run.turns(WARMUPS, blocks(run))
+                    .run(
+                            () -> loop.block(beside, messages, BLOCK_MAX_NS).histogram(),
+                            () -> loop.block(alone, messages, BLOCK_MAX_NS).histogram());
+            if (!pairs.isEmpty()) {
+                check(sessions, beside, count);
+                run.results().histogram("sessions-" + count, "beside", merged(pairs.subjects()));
+                run.results().histogram("sessions-" + count, "alone", merged(pairs.baselines()));
+            }
+            return List.of(
+                    row(pairs, count, 50, goal).withNote("idle=" + run.idling() + " sessions=" + count),
+                    row(pairs, count, 99, Goal.reported()));
+        }
+    }
+
+    /** Both sides say that they are all there. */
+    private static void check(final IdleSessions sessions, final GatewayUnderTest gateway, final int count) {
+        final int alive = sessions.alive();
+        final long known = gateway.gateway().counters().get(GatewayCounter.SESSIONS);
+        if (alive != count || known != count + 1L) {
+            throw new WrongResponseException("sessions were lost: wanted=" + count + " alive=" + alive
+                    + " knownToGateway=" + known + " (including the writer's)");
+        }
+    }
+
+    private static Measure row(
+            final Paired<Histogram> pairs, final int count, final double percentile, final Goal goal) {
+        final String text = percentile == 50 ? "p50" : "p99";
+        return Measure.ratio(
+                "P13",
+                "write round trip, IPC, 64 B, closed loop, beside idle sessions=" + count + ": " + text,
+                goal,
+                pairs,
+                block -> block.getValueAtPercentile(percentile),
+                NAMES,
+                "ns");
+    }
+
+    private static Histogram merged(final List<Histogram> blocks) {
+        final Histogram all = blocks.get(0).copy();
+        blocks.subList(1, blocks.size()).forEach(all::add);
+        return all;
+    }
+
+    private static int blocks(final Run run) {
+        return switch (run.effort()) {
+            case SMOKE -> 2;
+            case QUICK -> 12;
+            case FULL -> 20;
+        };
+    }
+
+    private static int messages(final Run run) {
+        return switch (run.effort()) {
+            case SMOKE -> 2_000;
+            case QUICK -> 60_000;
+            case FULL -> 100_000;
+        };
+    }
+}

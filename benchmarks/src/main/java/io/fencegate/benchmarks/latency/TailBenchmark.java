@@ -1,0 +1,171 @@
+package io.fencegate.benchmarks.latency;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.fencegate.benchmarks.latency.loop.LoopResult;
+import io.fencegate.benchmarks.latency.loop.OpenLoop;
+import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
+import io.fencegate.benchmarks.latency.system.PackagedWriter;
+import io.fencegate.benchmarks.latency.system.PingClient;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.server.EchoServer;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.PinnedLayout;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.harness.Paired;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Compares the open-loop tail latency of {@code up --profile pinned} over IPC with that of an {@link EchoServer}. Both
+ * spin on the same core, so each is suspended during the other's blocks.
+ */
+public final class TailBenchmark implements Benchmark {
+    /** The higher rate is first, because it warms up faster. */
+    private static final List<Long> RATES = List.of(200_000L, 10_000L);
+
+    private static final Goal GOAL = Goal.atMost(1.5);
+    private static final Measure.Names NAMES = new Measure.Names("gateway", "echo");
+    private static final int LENGTH = RoundTripBenchmark.MESSAGE_LENGTH;
+    private static final int UNCOUNTED_PART = 10;
+
+    /** The gateway's background threads need far longer than the echo to be compiled, on the client's core. */
+    private static final long GATEWAY_WARM_UP_MS = 800;
+
+    private static final long ECHO_WARM_UP_MS = 100;
+
+    /** The first rate has had most of the code compiled, so a later one warms up for only this part of the time. */
+    private static final int LATER_WARM_UP_PART = 4;
+
+    private final List<String> launcher;
+
+    /** How much is measured. Two blocks in a row must stay below the client's driver timeout of 5 s. */
+    private record Size(int warmUpSeconds, int blocks, long blockMs) {}
+
+    /**
+     * Creates the benchmark.
+     *
+     * @param home the checkout, which has the launcher
+     */
+    public TailBenchmark(final Path home) {
+        this(List.of(home.resolve("fencegate").toAbsolutePath().toString()));
+    }
+
+    TailBenchmark(final List<String> launcher) {
+        this.launcher = launcher;
+    }
+
+    @Override
+    public String name() {
+        return "tail";
+    }
+
+    @Override
+    public String description() {
+        return "p99 and p99.9 of a pinned server at fixed rates, against an Aeron echo in its own process";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of();
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        if (Runtime.getRuntime().availableProcessors() < 2) {
+            return List.of(Measure.skipped("", description(), GOAL, "the pinned profile needs two cores"));
+        }
+        final String ipc = CommonContext.IPC_CHANNEL;
+        final String buffers = CommonContext.generateRandomDirName();
+        try (Scratch scratch = run.scratch()) {
+            scratch.include(Path.of(buffers));
+            final Path directory = scratch.directory().toAbsolutePath();
+            final Path ours = Files.createDirectory(directory.resolve("gateway"));
+            try (FencegateServer server = new FencegateServer(launcher, "pinned", ours, false);
+                    ServerProcess echoServer = EchoServer.start(directory, buffers);
+                    Aeron aeron = EchoServer.connect(buffers);
+                    SystemUnderTest echo = new PingClient(aeron, ipc, ipc, LENGTH);
+                    SystemUnderTest gateway = new PackagedWriter(server, Transport.IPC, LENGTH);
+                    PinnedLayout layout = new PinnedLayout(run)) {
+                layout.apply();
+                final Size size = size(run);
+                final List<Measure> rows = new ArrayList<>();
+                for (final long rate : RATES) {
+                    run.reportProgress(rate + " writes/s");
+                    final int seconds =
+                            rows.isEmpty() ? size.warmUpSeconds() : size.warmUpSeconds() / LATER_WARM_UP_PART;
+                    for (int i = 0; i < seconds && !run.isStopped(); i++) {
+                        echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
+                        server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
+                    }
+                    final Paired<LoopResult> pairs = run.turns(1, size.blocks())
+                            .run(
+                                    () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size.blockMs())),
+                                    () -> server.whileSuspended(() -> block(run, echo, rate, size.blockMs())));
+                    rows.addAll(rows(run, rate, pairs));
+                }
+                return rows;
+            }
+        }
+    }
+
+    private static Size size(final Run run) {
+        return switch (run.effort()) {
+            case SMOKE -> new Size(0, 2, 20);
+            case QUICK -> new Size(20, 10, 400);
+            case FULL -> new Size(40, 20, 1_000);
+        };
+    }
+
+    /** The part that is not counted lets a server that was suspended catch up with its timers. */
+    private static LoopResult block(final Run run, final SystemUnderTest subject, final long rate, final long blockMs) {
+        final long durationNs = TimeUnit.MILLISECONDS.toNanos(blockMs);
+        final OpenLoop loop = new OpenLoop(rate, run.idling().strategy(), () -> false);
+        loop.run(subject, durationNs / UNCOUNTED_PART);
+        loop.run(subject, durationNs);
+        return loop.result();
+    }
+
+    private static List<Measure> rows(final Run run, final long rate, final Paired<LoopResult> pairs) {
+        final Measure p50 = row(rate, pairs, "50", Goal.reported());
+        final Measure p99 = row(rate, pairs, "99", GOAL);
+        final Measure p999 = row(rate, pairs, "99.9", GOAL);
+        if (pairs.isEmpty()) {
+            return List.of(p50, p99, p999);
+        }
+        final String ofGateway = pool(run, rate, NAMES.subject(), pairs.subjects());
+        final String ofEcho = pool(run, rate, NAMES.baseline(), pairs.baselines());
+        return List.of(p50, p99, p999.withNote(ofGateway).withNote(ofEcho));
+    }
+
+    private static Measure row(final long rate, final Paired<LoopResult> pairs, final String at, final Goal goal) {
+        return Measure.ratio(
+                "",
+                "pinned write, IPC, open loop at " + rate + "/s: p" + at,
+                goal,
+                pairs,
+                block -> block.histogram().getValueAtPercentile(Double.parseDouble(at)),
+                NAMES,
+                "ns");
+    }
+
+    /** Saves and describes the distribution of all blocks, because a median of blocks hides a rare stall. */
+    private static String pool(final Run run, final long rate, final String name, final List<LoopResult> blocks) {
+        final Histogram all = blocks.get(0).histogram().copy();
+        blocks.stream().skip(1).forEach(block -> all.add(block.histogram()));
+        run.results().histogram("tail-" + rate, name, all);
+        final long missed =
+                blocks.stream().filter(block -> !block.missed(rate).isEmpty()).count();
+        return name + ", all blocks: p99Ns=" + all.getValueAtPercentile(99) + " p99.9Ns="
+                + all.getValueAtPercentile(99.9) + " maxNs=" + all.getMaxValue() + " blocksBelowRate=" + missed;
+    }
+}

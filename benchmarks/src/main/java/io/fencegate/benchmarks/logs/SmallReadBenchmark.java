@@ -1,0 +1,51 @@
+package io.fencegate.benchmarks.logs;
+
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.load.ClosedLoop;
+import io.fencegate.benchmarks.peers.load.LogLoad;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.harness.Paired;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Reads a resource whose ten records are spread evenly over a long journal, and the same in an otherwise empty one. */
+final class SmallReadBenchmark extends LogBenchmark {
+    private static final int RECORDS = 10;
+
+    SmallReadBenchmark(final Path home) {
+        super(home, "read", "read of 10 records among 10 million, against an empty journal");
+    }
+
+    @Override
+    List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
+        run.reportProgress("writing the history");
+        final ClosedLoop crowded = reader(testbed, history(run));
+        final ClosedLoop empty = reader(testbed, 0);
+        run.reportProgress("reading");
+        final Paired<Block> pairs = turns(run).run(() -> crowded.run(blockNs(run)), () -> empty.run(blockNs(run)));
+        return List.of(Measure.ratio(
+                "",
+                "read of 10 records among " + history(run) + ", IPC, polling client, p50",
+                Goal.atMost(2),
+                pairs,
+                Block::p50Us,
+                new Measure.Names("long journal", "empty journal"),
+                "us"));
+    }
+
+    private static ClosedLoop reader(final Testbed testbed, final int otherRecords) throws IOException {
+        final FencegateServer server = testbed.server();
+        final LogLoad small = testbed.log(server, "small");
+        final LogLoad other = testbed.log(server, "other");
+        for (int i = 0; i < RECORDS; i++) {
+            small.append();
+            other.fill(otherRecords / RECORDS);
+        }
+        final ClosedLoop.Exchange read = () -> small.read(RECORDS);
+        return testbed.add(new ClosedLoop(List.of(read)));
+    }
+}

@@ -1,0 +1,204 @@
+package io.fencegate.benchmarks.peers;
+
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.server.Libraries;
+import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.WrongResponseException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * Compares whole jobs through the thread-safe API with peers. Each job and profile gets new processes: the packaged
+ * server, the peers' servers, and their clients. A job that cannot be measured gets a row that says why.
+ */
+public final class JobsBenchmark {
+    static final String DEFAULT_PROFILE = "laptop";
+
+    private final JobsSize size;
+    private final List<PeerSystem> systems;
+    private final Libraries libraries;
+    private final List<String> launcher;
+
+    JobsBenchmark(
+            final JobsSize size,
+            final List<PeerSystem> systems,
+            final Libraries libraries,
+            final List<String> launcher) {
+        this.size = size;
+        this.systems = List.copyOf(systems);
+        this.libraries = libraries;
+        this.launcher = List.copyOf(launcher);
+    }
+
+    /**
+     * Creates a rig.
+     *
+     * @param home of the sources, where the peers are below {@code benchmarks/target/peers}
+     * @param size what is measured
+     * @return the rig
+     */
+    public static JobsBenchmark of(final Path home, final JobsSize size) {
+        final Libraries libraries =
+                Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
+        return new JobsBenchmark(
+                size,
+                PeerSystems.ofJobs(Programs.ofCheckout(home), libraries),
+                libraries,
+                List.of(home.resolve("fencegate").toAbsolutePath().toString()));
+    }
+
+    /**
+     * Measures.
+     *
+     * @param run where and for whom
+     * @return the rows
+     * @throws Exception if the run is interrupted
+     */
+    public List<Measure> run(final Run run) throws Exception {
+        final List<Measure> rows = new ArrayList<>();
+        for (final Job job : Job.ALL) {
+            if (size.jobs().contains(job.name())) {
+                rows.addAll(compare(run, job));
+            }
+        }
+        final OverheadJobs overhead = new OverheadJobs(run, size, launcher);
+        for (final String name : OverheadJobs.NAMES) {
+            if (size.jobs().contains(name)) {
+                for (final String profile : size.profiles()) {
+                    rows.addAll(attempt(run, name + "; " + profile, () -> overhead.measure(name, profile)));
+                }
+            }
+        }
+        return rows;
+    }
+
+    private List<Measure> compare(final Run run, final Job job) throws Exception {
+        final List<Measure> rows = new ArrayList<>();
+        final List<PeerSystem> peers = installedPeers(job, rows);
+        if (peers.isEmpty()) {
+            return rows;
+        }
+        final List<Transport> transports =
+                job.transports().stream().filter(size.transports()::contains).toList();
+        // Many idle clients of one transport would disturb the other's blocks.
+        final List<List<Transport>> groups =
+                job.load().processes() > 1 ? transports.stream().map(List::of).toList() : List.of(transports);
+        for (final String profile : size.profiles()) {
+            final String what = job.title() + "; " + profile;
+            final String obstacle = transports.isEmpty() ? "it uses only " + job.transports() : obstacle(job, profile);
+            if (obstacle != null) {
+                rows.add(Measure.skipped("", what, Goal.reported(), obstacle));
+                continue;
+            }
+            for (final List<Transport> group : groups) {
+                rows.addAll(attempt(run, what, () -> measure(run, job, profile, group, peers)));
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the chosen peers of a job that are installed, and adds a row for the others, or if none is chosen. */
+    private List<PeerSystem> installedPeers(final Job job, final List<Measure> rows) {
+        final List<PeerSystem> suitable = systems.stream()
+                .filter(system -> job.load().peers().contains(system.name()))
+                .filter(system -> system.classes().contains(job.durability()))
+                .toList();
+        final List<PeerSystem> chosen = suitable.stream()
+                .filter(system -> size.blocks().names().contains(system.name()))
+                .toList();
+        if (chosen.isEmpty()) {
+            final List<String> names = suitable.stream().map(PeerSystem::name).toList();
+            rows.add(Measure.skipped("", job.title(), Goal.reported(), "it needs one of the peers " + names));
+        }
+        final List<PeerSystem> installed = new ArrayList<>();
+        for (final PeerSystem system : chosen) {
+            final String missing = system.missing(libraries);
+            if (missing == null) {
+                installed.add(system);
+            } else {
+                rows.add(Measure.skipped("", job.title() + " against " + system.title(), Goal.reported(), missing));
+            }
+        }
+        return installed;
+    }
+
+    private static String obstacle(final Job job, final String profile) {
+        if (job.variant() != Job.Variant.ONE_CORE) {
+            return null;
+        }
+        if (!profile.equals(DEFAULT_PROFILE)) {
+            return "this profile needs two cores";
+        }
+        return JobProcesses.taskset() == null ? "no taskset found" : null;
+    }
+
+    private static List<Measure> attempt(final Run run, final String what, final Callable<List<Measure>> rows)
+            throws Exception {
+        if (run.isStopped()) {
+            return List.of(Measure.skipped("", what, Goal.reported(), "stopped before it began"));
+        }
+        run.reportProgress(what);
+        try {
+            return rows.call();
+        } catch (final WrongResponseException wrong) {
+            return List.of(Measure.failed("", what, Goal.reported(), wrong.getMessage()));
+        } catch (final IOException | RuntimeException broken) {
+            return List.of(Measure.failed("", what, Goal.reported(), "broke: " + broken));
+        }
+    }
+
+    private List<Measure> measure(
+            final Run run,
+            final Job job,
+            final String profile,
+            final List<Transport> transports,
+            final List<PeerSystem> peers)
+            throws Exception {
+        final List<List<JobRun.Result>> starts = new ArrayList<>();
+        do {
+            starts.add(measureStart(run, job, profile, transports, peers));
+        } while (starts.size() < size.startsOf(job) && !run.isStopped());
+        final List<Measure> rows = new ArrayList<>();
+        for (final Job.Target target : job.targets()) {
+            final int own = transports.indexOf(target.transport());
+            for (int peer = 0; own >= 0 && peer < peers.size(); peer++) {
+                rows.add(new JobRow(job, target, profile, column(starts, own), column(starts, transports.size() + peer))
+                        .measure(size.startsOf(job), size.blocks().rounds()));
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the results of the transports, followed by those of the peers. */
+    private List<JobRun.Result> measureStart(
+            final Run run,
+            final Job job,
+            final String profile,
+            final List<Transport> transports,
+            final List<PeerSystem> peers)
+            throws Exception {
+        try (JobProcesses processes = new JobProcesses(run.scratch(), job.variant() == Job.Variant.ONE_CORE)) {
+            final FencegateServer server = processes.startServer(launcher, profile, job.durability());
+            final List<MeasuredSystem> subjects = new ArrayList<>();
+            for (final Transport transport : transports) {
+                subjects.add(processes.startClients(transport, job.load().processes()));
+            }
+            for (final PeerSystem peer : peers) {
+                subjects.add(processes.startPeer(peer, libraries.classPathOf(peer.name()), job));
+            }
+            return new JobRun(run, size, job, server, subjects).measure();
+        }
+    }
+
+    private static List<JobRun.Result> column(final List<List<JobRun.Result>> starts, final int subject) {
+        return starts.stream().map(start -> start.get(subject)).toList();
+    }
+}

@@ -1,0 +1,213 @@
+package io.fencegate.benchmarks.peers.client;
+
+import io.fencegate.benchmarks.peers.load.FencedWrites;
+import io.fencegate.benchmarks.peers.load.Peer;
+import io.fencegate.benchmarks.peers.load.PeerClient;
+import io.fencegate.benchmarks.peers.load.PeerLoad;
+import io.fencegate.benchmarks.peers.load.PeerLock;
+import io.fencegate.benchmarks.peers.load.Pipeline;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.Receipt;
+import io.fencegate.client.connection.FencedLock;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.address.LocalEndpoints;
+import io.fencegate.client.error.LockLostException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.agrona.CloseHelper;
+
+/** Fencegate through its thread-safe API. */
+public final class ConnectionPeer implements Peer {
+    private final Path directory;
+    private final String url;
+    private FencegateConnection shared;
+    private FencegateClient operator;
+
+    private ConnectionPeer(final Path directory, final String url) {
+        this.directory = directory;
+        this.url = url;
+    }
+
+    /**
+     * Serves load commands.
+     *
+     * @param args the server's endpoints file, and a connection string
+     */
+    public static void main(final String[] args) throws Exception {
+        PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1]));
+    }
+
+    @Override
+    public String version() {
+        return "";
+    }
+
+    @Override
+    public PeerClient connect() {
+        return new Client(FencegateConnection.connect(url));
+    }
+
+    @Override
+    public PeerClient connectShared() {
+        if (shared == null) {
+            shared = FencegateConnection.connect(url);
+        }
+        return new Client(shared);
+    }
+
+    /** The old holder is not notified, so it is the gateway that refuses its next write. */
+    private void revoke(final String resource) {
+        if (operator == null) {
+            final LocalEndpoints endpoints = LocalEndpoints.read(directory);
+            operator = FencegateClient.connect(
+                    ClientConfig.of(endpoints.aeronDirectory()).withSequencer(endpoints.sequencer()));
+        }
+        operator.revoke(resource);
+    }
+
+    /** An operator's session lasts no longer than the client that needed it, so that none is open during a block. */
+    private void closeOperator() {
+        CloseHelper.close(operator);
+        operator = null;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(shared);
+    }
+
+    /** One thread's use of a connection. */
+    private final class Client implements PeerClient {
+        private final FencegateConnection gate;
+
+        Client(final FencegateConnection gate) {
+            this.gate = gate;
+        }
+
+        @Override
+        public FencedWrites open(final String resource, final long token) {
+            final FencedLock lock = gate.lock(resource);
+            if (!lock.tryLock()) {
+                revoke(resource);
+                lock.lock();
+            }
+            return new Writes(lock.held());
+        }
+
+        @Override
+        public byte[] read(final String resource) {
+            return gate.read(resource).orElseThrow().payload();
+        }
+
+        @Override
+        public OptionalLong records(final String resource) {
+            return OptionalLong.of(gate.read(resource).orElseThrow().offset() + 1);
+        }
+
+        @Override
+        public PeerLock lock(final String name) {
+            return new Locking(gate.lock(name));
+        }
+
+        @Override
+        public void close() {
+            closeOperator();
+            if (gate != shared) {
+                gate.close();
+            }
+        }
+    }
+
+    /** Calls of {@code writeAsync}, which itself blocks while too many writes are unacknowledged. */
+    private record AsyncWrites(HeldLock held, Queue<CompletableFuture<Receipt>> pending) implements Pipeline {
+        @Override
+        public void send(final byte[] payload) {
+            try {
+                pending.add(held.writeAsync(payload));
+            } catch (final LockLostException fenced) {
+                pending.add(CompletableFuture.failedFuture(fenced));
+            }
+        }
+
+        @Override
+        public boolean receive() throws InterruptedException, ExecutionException {
+            try {
+                return pending.remove().get().verdict().isSuccess();
+            } catch (final ExecutionException failure) {
+                if (failure.getCause() instanceof LockLostException) {
+                    return false;
+                }
+                throw failure;
+            }
+        }
+    }
+
+    /** Writes under a held lock. */
+    private record Writes(HeldLock held) implements FencedWrites {
+        @Override
+        public boolean write(final byte[] payload) {
+            try {
+                return held.write(payload).verdict().isSuccess();
+            } catch (final LockLostException fenced) {
+                return false;
+            }
+        }
+
+        @Override
+        public Pipeline pipeline() {
+            return new AsyncWrites(held, new ArrayDeque<>());
+        }
+
+        @Override
+        public void close() {
+            held.close();
+        }
+    }
+
+    /** Unlike a bare lease, each acquire also raises the fence. */
+    private static final class Locking implements PeerLock {
+        private final FencedLock lock;
+        private HeldLock held;
+
+        Locking(final FencedLock lock) {
+            this.lock = lock;
+        }
+
+        @Override
+        public long acquire() {
+            lock.lock();
+            return onAcquired();
+        }
+
+        @Override
+        public OptionalLong tryAcquire() {
+            return lock.tryLock() ? OptionalLong.of(onAcquired()) : OptionalLong.empty();
+        }
+
+        private long onAcquired() {
+            held = lock.held();
+            return held.token();
+        }
+
+        @Override
+        public boolean write(final byte[] payload) {
+            return held.write(payload).verdict().isSuccess();
+        }
+
+        @Override
+        public void release() {
+            held.close();
+        }
+
+        @Override
+        public void close() {
+            CloseHelper.close(held);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.fencegate.benchmarks.peers.client;
+
+import io.fencegate.benchmarks.peers.load.Block;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A server and the processes of its clients: a peer, or Fencegate with one profile and transport. One thread.
+ *
+ * @param name in reports
+ * @param servers its processes
+ * @param loads the clients, which are loaded at the same time
+ */
+public record MeasuredSystem(String name, List<ProcessHandle> servers, List<LoadProcess> loads) {
+    /** Creates a subject whose clients are one process. */
+    public MeasuredSystem(final String name, final List<ProcessHandle> servers, final LoadProcess load) {
+        this(name, servers, List.of(load));
+    }
+
+    /** Returns the first process of the clients. */
+    public LoadProcess load() {
+        return loads.get(0);
+    }
+
+    /**
+     * One block, and the CPU time that was used meanwhile.
+     *
+     * @param block the latencies
+     * @param serverCores CPU time of the server and its child processes, divided by the elapsed time
+     * @param clientCores the same for the clients
+     */
+    public record Sample(Block block, double serverCores, double clientCores) {}
+
+    /**
+     * Measures one block.
+     *
+     * @param command one that responds with a block, such as {@code write}
+     * @param durationNs how long
+     * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
+     * @return the sample
+     * @throws IOException if the load failed
+     */
+    public Sample measure(final String command, final long durationNs, final int rate) throws IOException {
+        final List<ProcessHandle> family = servers.stream()
+                .flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
+                .toList();
+        final List<ProcessHandle> clients =
+                loads.stream().map(LoadProcess::handle).toList();
+        final long beganNs = System.nanoTime();
+        final long serverNs = cpuNs(family);
+        final long clientNs = cpuNs(clients);
+        final Block block = LoadProcess.block(loads, command, durationNs, rate);
+        final double elapsedNs = System.nanoTime() - beganNs;
+        return new Sample(
+                block, Math.max(0, cpuNs(family) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);
+    }
+
+    /** Returns the CPU time that processes have used so far. */
+    public static long cpuNs(final List<ProcessHandle> processes) {
+        return processes.stream()
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
+}

@@ -1,0 +1,136 @@
+package io.fencegate.benchmarks.recovery;
+
+import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Figure;
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.harness.Paired;
+import io.fencegate.harness.Spread;
+import io.fencegate.journal.JournalCheckpoint;
+import io.fencegate.journal.JournalConfig;
+import java.util.List;
+
+/**
+ * From the start of a gateway to its first answered open, with journals of two lengths and the same live resources: a
+ * long journal beside a short one, in turns. What is opened must be told with the last sequence that was written to it.
+ *
+ * <p>In this process: the gateway with its own threads, its media driver, and the client whose connection is part of the
+ * time. A process that starts pays for its JVM besides, and runs recovery cold. Journals are read from the page cache.
+ * Each start begins a generation and appends what starts append, so that both journals grow alike by some records a
+ * block. The figure is the long start's time over the short one's. Journals are written once.
+ *
+ * <p>Beside that, what many live resources cost: a start that reads them from a checkpoint, as a gateway that runs writes
+ * it now and then, and the checkpoint itself.
+ */
+public final class RestartBenchmark implements Benchmark {
+    private static final double GOAL = 1.2;
+    private static final int RESOURCES = 100;
+    private static final int STARTS = 3;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /** Records in two journals of few resources, and resources in one with a record for each. */
+    private record Lengths(long shortest, long longest, int resources) {
+        static Lengths of(final Effort effort) {
+            return switch (effort) {
+                case SMOKE -> new Lengths(2_000, 20_000, 2_000);
+                case QUICK -> new Lengths(100_000, 1_000_000, 1_000_000);
+                case FULL -> new Lengths(1_000_000, 20_000_000, 10_000_000);
+            };
+        }
+    }
+
+    @Override
+    public String name() {
+        return "restart";
+    }
+
+    @Override
+    public String description() {
+        return "time from gateway start to first response, with short and long journals and with many resources";
+    }
+
+    @Override
+    public List<String> goals() {
+        return List.of("P10");
+    }
+
+    @Override
+    public List<Measure> run(final Run run) throws Exception {
+        final Lengths lengths = Lengths.of(run.effort());
+        return List.of(longBesideShort(run, lengths), manyResources(run, lengths.resources()));
+    }
+
+    private static Measure manyResources(final Run run, final int resources) throws Exception {
+        final String what = String.format("start to first answer, %,d live resources: time", resources);
+        try (Scratch scratch = run.scratch();
+                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+            scratch.include(driver.directory());
+            run.reportProgress("writing a journal of many resources");
+            final FilledJournal journal =
+                    FilledJournal.fill(scratch.directory().resolve("many"), resources, resources, run.stopped());
+            if (journal == null) {
+                return Measure.skipped("", what, Goal.reported(), "stopped before it began");
+            }
+            run.reportProgress("writing its checkpoint");
+            final long beganNs = System.nanoTime();
+            JournalCheckpoint.write(journal.directory(), JournalConfig.FREE_FLOOR_BYTES_DEFAULT);
+            final double checkpointMs = (System.nanoTime() - beganNs) / NANOS_PER_MILLI;
+            run.reportProgress("starting gateways");
+            final double[] startsMs = new double[STARTS];
+            for (int i = 0; i < STARTS; i++) {
+                startsMs[i] = new GatewayStart(driver.aeronDirectory(), journal).call();
+            }
+            return Measure.value(
+                            "",
+                            what,
+                            Goal.reported(),
+                            new Figure("start", Spread.of(startsMs), "ms"),
+                            new Figure("checkpoint", Spread.of(checkpointMs), "ms"))
+                    .withNote("the resources come from the checkpoint; each has a fence and a write");
+        }
+    }
+
+    private static Measure longBesideShort(final Run run, final Lengths lengths) throws Exception {
+        // The goal speaks of these lengths; shorter journals hide behind what every start costs.
+        final Goal goal = run.effort() == Effort.FULL ? Goal.atMost(GOAL) : Goal.reported();
+        final String what = String.format(
+                "start to first answer, %,d records against %,d, %,d live resources: time",
+                lengths.longest(), lengths.shortest(), RESOURCES);
+        try (Scratch scratch = run.scratch();
+                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+            scratch.include(driver.directory());
+            run.reportProgress("writing two journals");
+            final FilledJournal shortest = FilledJournal.fill(
+                    scratch.directory().resolve("short"), RESOURCES, lengths.shortest(), run.stopped());
+            final FilledJournal longest = FilledJournal.fill(
+                    scratch.directory().resolve("long"), RESOURCES, lengths.longest(), run.stopped());
+            if (shortest == null || longest == null) {
+                return Measure.skipped("P10", what, goal, "stopped before it began");
+            }
+            run.reportProgress("starting gateways");
+            final GatewayStart longStart = new GatewayStart(driver.aeronDirectory(), longest);
+            final GatewayStart shortStart = new GatewayStart(driver.aeronDirectory(), shortest);
+            final Paired<Double> pairs = turns(run, longStart, shortStart);
+            final Measure row = Measure.ratio(
+                            "P10", what, goal, pairs, Double::doubleValue, new Measure.Names("long", "short"), "ms")
+                    .withNote("gateway, driver and client in one process, journals in the page cache");
+            return run.effort() == Effort.FULL
+                    ? row
+                    : row.withNote("not judged: too short to rise above what every start costs; the goal is for 1 M"
+                            + " and 20 M records (--full)");
+        }
+    }
+
+    private static Paired<Double> turns(final Run run, final GatewayStart longStart, final GatewayStart shortStart)
+            throws Exception {
+        return switch (run.effort()) {
+            case SMOKE -> run.turns(0, 1).run(longStart, shortStart);
+            case QUICK, FULL -> run.turns(1, 10).run(longStart, shortStart);
+        };
+    }
+}

@@ -1,0 +1,159 @@
+package io.fencegate.benchmarks.throughput;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.benchmarks.run.GatedIdleStrategy;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.WriterConfig;
+import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.storage.FenceLimits;
+import io.fencegate.storage.Gateway;
+import io.fencegate.storage.GatewayConfig;
+import io.fencegate.storage.Threading;
+import io.fencegate.storage.admission.Endpoints;
+import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.session.SessionLimits;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/**
+ * A gateway in this process with an empty journal, one client of it over IPC, and that client's streams of writes. Limits
+ * of sessions and fences are those that a gateway has if nobody says otherwise.
+ *
+ * <p>Used by the client thread. The gateway's threads wait as in the {@code pinned} profile, except that the configuration
+ * gives the event loop's idle strategy.
+ */
+final class ThroughputGateway implements AutoCloseable {
+    /** Writes that may be under way: what a gateway lets a session have unanswered. */
+    static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
+
+    private static final int RETRANSMIT_LENGTH = 16 << 20;
+
+    private final GatedIdleStrategy gate;
+    private final List<WriteStream> streams = new ArrayList<>();
+    private volatile String failure;
+    private Gateway gateway;
+    private FencegateClient client;
+
+    /**
+     * Starts a gateway, connects the client, and opens the resources.
+     *
+     * @param config of all
+     */
+    ThroughputGateway(final Config config) {
+        gate = new GatedIdleStrategy(config.idling().strategy());
+        try {
+            gateway = Gateway.launch(
+                    new GatewayConfig(
+                            config.aeronDirectory(),
+                            Endpoints.ipc(),
+                            JournalConfig.of(config.directory()),
+                            config.durability(),
+                            FenceLimits.DEFAULT,
+                            SessionLimits.DEFAULT,
+                            Threading.SHARED.withLine(() -> gate),
+                            SealKey.Source.of(),
+                            CredentialBook.NONE),
+                    (agent, cause) -> failure = "agent=" + agent + " cause=" + cause);
+            client = FencegateClient.connect(WriteStream.pauseTolerant(config.aeronDirectory(), Endpoints.IPC_REQUESTS)
+                    .withWriter(WriterConfig.DEFAULT.withRoom(
+                            config.writers() == 1 ? RETRANSMIT_LENGTH : WriterConfig.RETRANSMIT_LENGTH_MIN, WINDOW)));
+            for (int i = 0; i < config.writers(); i++) {
+                streams.add(new WriteStream(client, "benchmarks/flow-" + i, config.messageLength()));
+            }
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /**
+     * Starts a media driver in this process, whose threads sleep until they are woken, as in the shipped profiles. Over IPC it
+     * only cleans term buffers and moves the limits of publications. Buffers are touched before the first message.
+     *
+     * @return the driver, whose directory goes when it is closed
+     */
+    static MediaDriver driver() {
+        // For every Aeron client of this process that is made from now on.
+        System.setProperty(Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME, "true");
+        final String directory = CommonContext.generateRandomDirName();
+        final MediaDriver.Context context = new MediaDriver.Context()
+                .aeronDirectoryName(directory)
+                .threadingMode(ThreadingMode.SHARED_NETWORK)
+                .sharedNetworkThreadFactory(Thread::new)
+                .termBufferSparseFile(false)
+                .dirDeleteOnShutdown(true)
+                .warnIfDirectoryExists(false);
+        return MediaDriver.launch(WakingDriver.configure(context, new LocalDriver(directory)));
+    }
+
+    /** The streams. @return one for each writer */
+    List<WriteStream> streams() {
+        return streams;
+    }
+
+    /** Syncs that answers waited for. @return since the start */
+    long syncs() {
+        return gateway.counters().get(GatewayCounter.SYNCS);
+    }
+
+    /** Asked by whoever waits for an answer. @throws WrongResponseException if the gateway died */
+    void checkAlive() {
+        if (failure != null) {
+            throw new WrongResponseException("gateway died: " + failure);
+        }
+    }
+
+    /** What was written is there: the gateway counted as many writes, and the last of each stream reads back. */
+    void verify() {
+        final long accepted = gateway.counters().answers(Verdict.ACCEPTED);
+        final long acknowledged = streams.stream().mapToLong(WriteStream::acknowledged).sum();
+        if (accepted != acknowledged) {
+            throw new WrongResponseException("accepted=" + accepted + " answered=" + acknowledged);
+        }
+        streams.forEach(WriteStream::verifyLast);
+    }
+
+    /** The line may run. @param open false: it gives its core away */
+    void open(final boolean open) {
+        gate.open(open);
+    }
+
+    @Override
+    public void close() {
+        gate.open(true);
+        CloseHelper.closeAll(streams);
+        CloseHelper.closeAll(client, gateway);
+    }
+
+    /**
+     * How a gateway is set up. Immutable.
+     *
+     * @param aeronDirectory of the media driver
+     * @param directory of the journal, which does not exist yet
+     * @param durability that an accepted write has when it is answered
+     * @param writers each with a resource of its own
+     * @param messageLength bytes of each write
+     * @param idling of the line, and of the client
+     */
+    record Config(
+            String aeronDirectory,
+            Path directory,
+            Durability durability,
+            int writers,
+            int messageLength,
+            Idling idling) {}
+}

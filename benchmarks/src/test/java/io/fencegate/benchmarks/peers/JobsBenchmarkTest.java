@@ -1,0 +1,163 @@
+package io.fencegate.benchmarks.peers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.app.Fencegate;
+import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.measure.Outcome;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import io.fencegate.benchmarks.peers.fake.FakePeer;
+import io.fencegate.benchmarks.peers.fake.FakeServer;
+import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.server.JavaServer;
+import io.fencegate.benchmarks.peers.server.Libraries;
+import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Results;
+import io.fencegate.benchmarks.run.Run;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole jobs: how they are warmed up, judged and skipped, and a short run with real processes. */
+class JobsBenchmarkTest {
+    private static final long HALF_SECOND_NS = 500_000_000;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aJobWithoutAnInstalledPeerIsSkipped() throws Exception {
+        final Libraries none = peer -> null;
+        final List<Measure> rows = rows(new JobsBenchmark(
+                size(List.of("valkey"), "cycle", "contended-synced"),
+                PeerSystems.ofJobs(new Programs(List.of(directory)), none),
+                none,
+                List.of()));
+        rows.forEach(row -> assertEquals(Outcome.SKIPPED, row.outcome()));
+        assertEquals(
+                List.of(
+                        List.of("no valkey-server found; install: benchmarks/peers/install valkey"),
+                        List.of("it needs one of the peers [etcd, zookeeper]")),
+                rows.stream().map(Measure::notes).toList());
+    }
+
+    @Test
+    void aWarmUpNeedsEnoughOperationsAndIdleCompilers() {
+        final WarmUp warmUp = new WarmUp(Duration.ofMinutes(1));
+        warmUp.onBlock(block(1_000, 100), 0);
+        warmUp.onBlock(block(1_000, 100), 0);
+        assertFalse(warmUp.isSettled());
+        warmUp.onBlock(block(1_000, 20_000), HALF_SECOND_NS / 2);
+        warmUp.onBlock(block(1_000, 20_000), 0);
+        assertEquals(HALF_SECOND_NS, warmUp.nextBlockNs());
+        warmUp.onBlock(block(1_000, 20_000), 0);
+        assertEquals(0, warmUp.nextBlockNs());
+        assertEquals("2.5 s", warmUp.toString());
+    }
+
+    @Test
+    void aWarmUpThatRunsOutOfTimeSaysSo() {
+        final WarmUp warmUp = new WarmUp(Duration.ofNanos(HALF_SECOND_NS));
+        warmUp.onBlock(block(1_000, 20_000), HALF_SECOND_NS);
+        assertEquals(0, warmUp.nextBlockNs());
+        assertEquals("0.5 s (JIT not settled)", warmUp.toString());
+    }
+
+    @Test
+    void oneSlowStartMissesTheGoal() {
+        final Measure row = row("starts", "laptop", 1_000, 20_000, 1_000).measure(3, 1);
+        assertEquals(Outcome.NOT_MET, row.outcome());
+        assertEquals(0.4, row.figures().get(0).spread().median(), 0.01);
+        assertEquals(
+                Outcome.MET, row("starts", "laptop", 1_000, 1_000).measure(2, 1).outcome());
+    }
+
+    @Test
+    void missingStartsAreNotJudged() {
+        assertEquals(
+                Outcome.PARTIAL, row("starts", "laptop", 1_000).measure(10, 1).outcome());
+    }
+
+    @Test
+    void eachProfileHasItsGoal() {
+        assertEquals(Outcome.MET, row("paced", "laptop", 10_000).measure(1, 1).outcome());
+        assertEquals(
+                Outcome.NOT_MET, row("paced", "pinned", 10_000).measure(1, 1).outcome());
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(300)
+    void jobsRunAgainstAServerInItsOwnProcess() throws Exception {
+        final Libraries own = peer -> System.getProperty("java.class.path");
+        final PeerSystem fake = new PeerSystem(
+                "redis",
+                "Fake",
+                FakePeer.Good.class.getName(),
+                new JavaServer(own, "redis", FakeServer.class.getName()),
+                Map.of(DurabilityClass.PAGE_CACHE, "a write"),
+                "all",
+                "a lock",
+                true);
+        final List<Measure> rows = rows(new JobsBenchmark(
+                size(List.of("redis"), "cycle", "async", "threads", "connect", "cli", "idle"),
+                List.of(fake),
+                own,
+                Programs.ownJava(Fencegate.class)));
+        assertEquals(4 + 2 + 1 + 2 + 4 + 1, rows.size(), rows::toString);
+        for (final Measure row : rows) {
+            assertTrue(List.of(Outcome.MET, Outcome.NOT_MET).contains(row.outcome()), row::toString);
+        }
+        try (Stream<Path> left = Files.list(directory)) {
+            assertEquals(List.of(), left.toList());
+        }
+    }
+
+    private List<Measure> rows(final JobsBenchmark benchmark) throws Exception {
+        return benchmark.run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
+    }
+
+    private static JobsSize size(final List<String> peers, final String... jobs) {
+        final PeersSize blocks = new PeersSize(peers, List.of(), List.of(), List.of(), 64, 0, 1, 20_000_000, false);
+        return new JobsSize(
+                List.of(jobs), List.of("laptop"), List.of(Transport.values()), blocks, 0, Duration.ofMillis(20));
+    }
+
+    /** The peer takes 50 µs in each start. */
+    private static JobRow row(final String name, final String profile, final long... startsNs) {
+        final Job job = Job.ALL.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return new JobRow(
+                job,
+                job.targets().get(0),
+                profile,
+                LongStream.of(startsNs).mapToObj(JobsBenchmarkTest::result).toList(),
+                LongStream.of(startsNs).mapToObj(own -> result(50_000)).toList());
+    }
+
+    private static JobRun.Result result(final long latencyNs) {
+        return new JobRun.Result("P", "1", new WarmUp(Duration.ZERO), List.of(new Sample(block(latencyNs, 1), 0, 0)));
+    }
+
+    private static Block block(final long latencyNs, final long count) {
+        final Histogram histogram = Block.emptyHistogram();
+        histogram.recordValueWithCount(latencyNs, count);
+        return new Block(HALF_SECOND_NS, histogram);
+    }
+}
