@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-transport</artifactId>
     <name>Fencegate :: transport</name>
-    <description>Idle strategies, wake-ups and name lookups for Aeron</description>
+    <description>Idle strategies, wake-ups, name lookups and media driver extensions for Aeron</description>
 
     <properties>
         <test.forks>1</test.forks>
@@ -22,6 +22,22 @@
         <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
+        </dependency>
+        <!-- Only io.fencegate.transport.driver uses Aeron. Its callers have Aeron; codecs and the journal must not. -->
+        <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-client</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-driver</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.aeron</groupId>
+            <artifactId>aeron-cluster</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>

@@ -1,16 +1,14 @@
 package io.fencegate.client;
 
 import io.aeron.CommonContext;
-import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.link.ClientDriverDirectories;
-import io.fencegate.client.link.ClientNameResolver;
-import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.transport.net.HostAddresses;
+import io.fencegate.transport.driver.ClockStepGuard;
+import io.fencegate.transport.driver.client.ClientEndpoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -83,19 +81,7 @@ public final class EmbeddedDriver {
         JvmFlags.check();
         Libraries.checkDriver();
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
-        if (context.receiveChannelEndpointSupplier() == null
-                && System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
-            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
-                    new ResponseEndpoint(channel, dispatcher, status, concluded, local));
-            local.waiters().enable();
-        }
-        if (context.sendChannelEndpointSupplier() == null
-                && System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
-            context.sendChannelEndpointSupplier(RequestEndpoint::new);
-        }
-        if (context.nameResolver() == null) {
-            context.nameResolver(new ClientNameResolver(new HostAddresses(message -> {})));
-        }
+        ClientEndpoints.install(context, local);
         return MediaDriver.launch(ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedThreadFactory(

@@ -11,10 +11,13 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.aeron.TruncationDetector;
+import io.fencegate.cluster.aeron.election.BallotTimeouts;
+import io.fencegate.cluster.aeron.election.JoinWatchdog;
+import io.fencegate.cluster.aeron.idle.NodeIdleStrategies;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.cluster.config.PortPlaceholder;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
@@ -27,6 +30,7 @@ import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.net.PortPlaceholder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -229,14 +233,14 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
     private void start(final boolean isMembershipConfirmed) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
-        idleStrategies = NodeIdleStrategies.of(config, hosted);
+        idleStrategies = NodeIdleStrategies.of(config, hosted::mayShareThread);
         final MediaDriver.Context driverContext =
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
         hosted.configure(driverContext);
         driver = MediaDriver.launch(driverContext);
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         hosted.onDriverLaunched(this);
-        idleStrategies.adaptTo(hosted);
+        idleStrategies.adaptTo(hosted::serviceSignal, hosted::runsDriver);
         maintenance = newMaintenanceAgent();
         maintenanceRunner = new AgentRunner(maintenanceIdleStrategy(), errors, null, maintenance);
         if (isMembershipConfirmed) {
@@ -290,8 +294,8 @@ public final class ClusterNode implements AutoCloseable {
                 idleStrategies.consensus(contexts.consensusModule(() -> onComponentLost("consensus module")));
         context.errorHandler(new TruncationDetector(
                 context,
-                (reason, message) ->
-                        onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null)));
+                message -> onTruncated(Reason.RESTART_REQUIRED, message),
+                message -> onTruncated(Reason.DIRECTORY_OUTDATED, message)));
         hosted.configure(context);
         watchElections(context);
         consensusModule = ConsensusModule.launch(context);
@@ -339,6 +343,10 @@ public final class ClusterNode implements AutoCloseable {
                 errors.onError(e);
             }
         }
+    }
+
+    private void onTruncated(final Reason reason, final String message) {
+        onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null);
     }
 
     private void onDamagedFrame() {

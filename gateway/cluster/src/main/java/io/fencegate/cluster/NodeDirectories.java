@@ -2,13 +2,13 @@ package io.fencegate.cluster;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.RecordingLog;
+import io.fencegate.cluster.aeron.files.DirectoryCheck;
+import io.fencegate.cluster.aeron.files.MetadataCopy;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.cluster.integrity.CommitMark;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
-import io.fencegate.cluster.integrity.DirectoryCheck;
-import io.fencegate.cluster.integrity.MetadataCopy;
 import io.fencegate.cluster.membership.DirectoryState;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;

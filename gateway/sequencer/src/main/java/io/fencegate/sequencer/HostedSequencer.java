@@ -7,8 +7,8 @@ import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeSupervisor;
+import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.config.MemberAddress;
-import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.login.LoginAuthenticator;
 import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.SessionLimit;
@@ -16,7 +16,6 @@ import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.quorum.Confirmations;
 import io.fencegate.cluster.quorum.ConfirmedService;
 import io.fencegate.cluster.quorum.QuorumState;
-import io.fencegate.cluster.quorum.StaleLeaderFilter;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.core.login.LoginPlace;
@@ -27,6 +26,7 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
+import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.util.List;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */

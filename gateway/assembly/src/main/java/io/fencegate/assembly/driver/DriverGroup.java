@@ -1,8 +1,8 @@
 package io.fencegate.assembly.driver;
 
-import io.aeron.driver.buffer.RawLog;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.transport.driver.DriverLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>Used by the main thread, and by the driver's conductor, which creates the log buffers.
  */
-final class DriverGroup {
+final class DriverGroup implements DriverLogs.Group {
     /** Setgid, so that the gateway's files get the group, and sticky, so that members cannot replace the driver's. */
     private static final int DIRECTORY_MODE = 03770;
 
@@ -36,8 +36,8 @@ final class DriverGroup {
         }
     }
 
-    /** Gives the group access to a directory of a launched driver. */
-    void shareDirectory(final Path directory) {
+    @Override
+    public void shareDirectory(final Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             for (final Path file : files.toList()) {
                 share(file, Files.isDirectory(file) ? LOG_DIRECTORY_MODE : FILE_MODE);
@@ -51,12 +51,11 @@ final class DriverGroup {
         }
     }
 
-    RawLog shareLog(final RawLog log) {
+    @Override
+    public void shareLog(final Path file) {
         try {
-            share(Path.of(log.fileName()), FILE_MODE);
-            return log;
+            share(file, FILE_MODE);
         } catch (final IOException refused) {
-            log.close();
             throw new UncheckedIOException("cannot share a log: driver.group=" + group.getName(), refused);
         }
     }

@@ -14,10 +14,11 @@ import io.fencegate.assembly.threads.DriverThreads;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.client.EmbeddedDriver;
-import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.cluster.driver.DriverHeartbeat;
-import io.fencegate.cluster.driver.ReservedPortBinder;
-import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
+import io.fencegate.transport.driver.ClockStepGuard;
+import io.fencegate.transport.driver.DriverLogs;
+import io.fencegate.transport.driver.server.ReservedPortBinder;
+import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class Drivers {
                     .warnIfDirectoryExists(false);
             ClockStepGuard.install(context);
             ReservedPortBinder.install(context);
-            final Optional<DriverGroup> group =
+            final Optional<DriverLogs.Group> group =
                     configuration.get(Settings.DRIVER_GROUP).map(DriverGroup::new);
             final Optional<DriverLogs.Overflow> overflow =
                     isOurs ? SharedMemory.of(configuration).driverOverflow(directory) : Optional.empty();

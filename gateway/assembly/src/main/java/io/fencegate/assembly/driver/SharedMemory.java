@@ -8,6 +8,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.transport.driver.DriverLogs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ public final class SharedMemory {
     Optional<DriverLogs.Overflow> driverOverflow(final Path directory) {
         final Path logs = overflow(DataDirectory.sequencer(directory)).resolve("driver");
         return isSmall(parent)
-                ? Optional.of(new DriverLogs.Overflow(logs, parent.toFile().getTotalSpace() / 2))
+                ? Optional.of(new DriverLogs.Overflow(logs, parent.toFile().getTotalSpace() / 2, SharedMemory::protect))
                 : Optional.empty();
     }
 

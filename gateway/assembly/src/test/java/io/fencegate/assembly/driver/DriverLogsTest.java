@@ -10,6 +10,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.transport.driver.DriverLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ class DriverLogsTest {
     void aLogBeyondTheBudgetGoesToTheOverflowDirectory() {
         final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
         final Path overflow = parent.resolve("overflow");
-        DriverLogs.install(context, Optional.empty(), Optional.of(new DriverLogs.Overflow(overflow, 100 << 20)));
+        final DriverLogs.Overflow location = new DriverLogs.Overflow(overflow, 100 << 20, SharedMemory::protect);
+        DriverLogs.install(context, Optional.empty(), Optional.of(location));
         try (MediaDriver driver = EmbeddedDriver.launch(context);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
             for (final Path place : List.of(Path.of(driver.aeronDirectoryName()), overflow)) {

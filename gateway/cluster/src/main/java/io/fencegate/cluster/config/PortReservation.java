@@ -1,5 +1,6 @@
 package io.fencegate.cluster.config;
 
+import io.fencegate.transport.net.PortPlaceholder;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

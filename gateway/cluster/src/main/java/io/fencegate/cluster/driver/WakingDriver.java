@@ -3,11 +3,13 @@ package io.fencegate.cluster.driver;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import org.agrona.concurrent.IdleStrategy;
@@ -35,9 +37,7 @@ public final class WakingDriver {
      * @return the context
      */
     public static MediaDriver.Context configure(final MediaDriver.Context context, final LocalDriver driver) {
-        final ResponseHandshake handshake = ResponseHandshake.install(context);
-        context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
-                new WakingReceiveEndpoint(channel, dispatcher, status, concluded, driver, handshake));
+        WakingReceiveEndpoint.install(context, driver, GatewayStreams.REQUESTS_ID);
         if (context.threadingMode() == ThreadingMode.SHARED) {
             configureExecutor(context, driver, driver::wake);
             return context.sharedThreadFactory(driver.threadFactory(context.sharedThreadFactory()))

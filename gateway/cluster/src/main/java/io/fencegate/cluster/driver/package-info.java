@@ -1,2 +1,2 @@
-/** Internal: media driver extensions for input validation, name resolution and wake-ups. */
+/** Internal: configures a server's media driver to sleep, and detects whether one is running. */
 package io.fencegate.cluster.driver;

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /** Reads files and checks ranges of their bytes. */
-final class StoredBytes {
+public final class StoredBytes {
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
 
     private StoredBytes() {}
 
     /** Reads the start of a file into a little-endian buffer, which is empty if the file is missing. */
-    static ByteBuffer read(final Path file, final int lengthMax) throws IOException {
+    public static ByteBuffer read(final Path file, final int lengthMax) throws IOException {
         if (!Files.exists(file)) {
             return ByteBuffer.allocate(0);
         }
@@ -24,17 +24,17 @@ final class StoredBytes {
         }
     }
 
-    static ByteBuffer read(final Path file) throws IOException {
+    public static ByteBuffer read(final Path file) throws IOException {
         return read(file, Integer.MAX_VALUE);
     }
 
-    static int crc(final ByteBuffer bytes, final int offset, final int length) {
+    public static int crc(final ByteBuffer bytes, final int offset, final int length) {
         final CRC32C crc = new CRC32C();
         crc.update(bytes.slice(offset, length));
         return (int) crc.getValue();
     }
 
-    static boolean isZero(final ByteBuffer bytes, final int from, final int to) {
+    public static boolean isZero(final ByteBuffer bytes, final int from, final int to) {
         for (int offset = from; offset < to; offset += ZEROS.capacity()) {
             final int length = Math.min(ZEROS.capacity(), to - offset);
             if (!bytes.slice(offset, length).equals(ZEROS.slice(0, length))) {
@@ -45,12 +45,12 @@ final class StoredBytes {
     }
 
     /** Fills the last four bytes with the CRC of the others. */
-    static byte[] withCrc(final ByteBuffer bytes) {
+    public static byte[] withCrc(final ByteBuffer bytes) {
         final int length = bytes.capacity() - Integer.BYTES;
         return bytes.putInt(length, crc(bytes, 0, length)).array();
     }
 
-    static boolean endsWithCrc(final ByteBuffer bytes) {
+    public static boolean endsWithCrc(final ByteBuffer bytes) {
         final int length = bytes.capacity() - Integer.BYTES;
         return length > 0 && bytes.getInt(length) == crc(bytes, 0, length);
     }

@@ -6,7 +6,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
-import io.fencegate.cluster.driver.MemberNameResolver;
+import io.fencegate.transport.driver.server.MemberNameResolver;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

@@ -16,6 +16,8 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
+import io.fencegate.cluster.aeron.election.StepDown;
 import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -145,7 +147,9 @@ public final class Confirmations implements LongConsumer {
     private void addStreams() {
         final Aeron aeron = consensus.aeron();
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
-        stepDown = new StepDown(consensus, endpoints.get(memberId));
+        final PeerStream self =
+                new PeerStream(consensus.aeron(), endpoints.get(memberId), consensus.consensusStreamId());
+        stepDown = new StepDown(consensus, self::trySend);
         for (int member = 0; member < peers.length; member++) {
             peers[member] = member == memberId ? null : new PeerStream(aeron, endpoints.get(member), STREAM_ID);
         }

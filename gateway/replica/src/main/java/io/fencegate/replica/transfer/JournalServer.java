@@ -1,9 +1,9 @@
 package io.fencegate.replica.transfer;
 
-import io.fencegate.cluster.config.PortPlaceholder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.UnfitMemberException;
+import io.fencegate.transport.net.PortPlaceholder;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -12,6 +12,7 @@ import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.transport.driver.ImagesInUse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

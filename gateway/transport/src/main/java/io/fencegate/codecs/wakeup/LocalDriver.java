@@ -3,6 +3,8 @@ package io.fencegate.codecs.wakeup;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.driver.CommandTraffic;
+import io.fencegate.transport.driver.SharedAgent;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.DatagramChannel;

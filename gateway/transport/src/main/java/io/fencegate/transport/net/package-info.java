@@ -1,2 +1,2 @@
-/** Internal: host name lookups for media drivers. */
+/** Internal: background name lookups, and placeholders for reserved ports. */
 package io.fencegate.transport.net;

@@ -1,0 +1,60 @@
+package io.fencegate.cluster.aeron.files;
+
+import io.aeron.archive.checksum.Checksum;
+import io.aeron.archive.checksum.Checksums;
+import io.aeron.protocol.DataHeaderFlyweight;
+import java.nio.ByteOrder;
+
+/**
+ * Aeron's CRC-32C of a frame's payload, plus protection for the header, which that CRC omits. Recording copies the
+ * header's first word (length, version, flags, type) into its unused reserved value. The CRC itself is unchanged, so
+ * Aeron's tools and older nodes read the same files. Frames recorded by older nodes have a reserved value of 0.
+ *
+ * <p>The checksums run on the archive thread and do not allocate.
+ */
+public final class FrameChecksum {
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+
+    private FrameChecksum() {}
+
+    /** Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer. */
+    public static Checksum recording() {
+        final Checksum crc = Checksums.crc32c();
+        final DataHeaderFlyweight header = new DataHeaderFlyweight();
+        return (address, offset, length) -> {
+            header.wrap(address + offset - HEADER, HEADER);
+            // Catalog entries pass through here too. Their header has the same length, and 0 in place of the type.
+            if (header.headerType() == DataHeaderFlyweight.HDR_TYPE_DATA) {
+                header.reservedValue(firstWord(header));
+            }
+            return crc.compute(address, offset, length);
+        };
+    }
+
+    /**
+     * Returns a checksum for replay, which differs from the recorded one if the payload or header has changed.
+     *
+     * @param onDamage called before the archive aborts the replay of a damaged frame
+     */
+    public static Checksum replay(final Runnable onDamage) {
+        final Checksum crc = Checksums.crc32c();
+        final DataHeaderFlyweight header = new DataHeaderFlyweight();
+        return (address, offset, length) -> {
+            header.wrap(address + offset - HEADER, HEADER);
+            final int recorded = header.sessionId();
+            if (matchesCopy(header) && crc.compute(address, offset, length) == recorded) {
+                return recorded;
+            }
+            onDamage.run();
+            return ~recorded;
+        };
+    }
+
+    static boolean matchesCopy(final DataHeaderFlyweight header) {
+        return header.reservedValue() == 0 || header.reservedValue() == firstWord(header);
+    }
+
+    private static long firstWord(final DataHeaderFlyweight header) {
+        return header.getLong(0, ByteOrder.LITTLE_ENDIAN);
+    }
+}

@@ -1,0 +1,53 @@
+package io.fencegate.cluster.aeron.election;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.cluster.ElectionState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A join counts as stuck only if one duty cycle of it never ends. */
+class JoinWatchdogTest {
+    private static final long SECOND_MS = 1000;
+
+    private final JoinWatchdog watch = new JoinWatchdog();
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOWER_LOG_AWAIT", "FOLLOWER_CATCHUP_AWAIT"})
+    void aJoinThatBlocksIsStuckAfterTheTimeout(final ElectionState state) {
+        watch.onDutyCycle(state.code());
+
+        for (long nowMs = 0; nowMs < JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
+            assertFalse(watch.isStuck(nowMs));
+        }
+        assertTrue(watch.isStuck(JoinWatchdog.TIMEOUT_MS));
+    }
+
+    @Test
+    void aJoinWhoseDutyCyclesGoOnIsNotStuck() {
+        for (long nowMs = 0; nowMs < 3 * JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
+            watch.onDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT.code());
+            assertFalse(watch.isStuck(nowMs));
+        }
+    }
+
+    @Test
+    void aLongDutyCycleAfterTheJoinIsNotAStuckJoin() {
+        watch.onDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT.code());
+        watch.onDutyCycle(ElectionState.CLOSED.code());
+
+        for (long nowMs = 0; nowMs < 3 * JoinWatchdog.TIMEOUT_MS; nowMs += SECOND_MS) {
+            assertFalse(watch.isStuck(nowMs));
+        }
+    }
+
+    @Test
+    void aPauseOfTheProcessDoesNotCount() {
+        watch.onDutyCycle(ElectionState.FOLLOWER_LOG_AWAIT.code());
+
+        assertFalse(watch.isStuck(0));
+        assertFalse(watch.isStuck(6 * JoinWatchdog.TIMEOUT_MS));
+    }
+}

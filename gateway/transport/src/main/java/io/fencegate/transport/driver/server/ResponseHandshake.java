@@ -1,0 +1,142 @@
+package io.fencegate.transport.driver.server;
+
+import io.aeron.AeronCounters;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DriverConductorProxy;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.media.ImageConnection;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.StreamCounter;
+import io.aeron.protocol.SetupFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
+import java.lang.reflect.Field;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * Connects a response channel at once. Aeron sends each of its two setup messages only when a timer expires, after
+ * 200 ms and 100 ms. This class sends them early, and leaves any repeats to those timers.
+ *
+ * <p>Runs in the duty cycle of a driver whose sender and receiver share a thread.
+ */
+final class ResponseHandshake {
+    private static final int CLIENTS_MAX = 1024;
+
+    /** Null if this version of Aeron has no such field, so that the second message waits for its timer. */
+    private static final Field SETUP_TIME = findSetupTime();
+
+    /** The latest clients that have asked for a response channel, by stream and session. */
+    private final Map<Long, Client> clients = new LinkedHashMap<>();
+
+    private record Client(ReceiveChannelEndpoint endpoint, InetSocketAddress address) {}
+
+    private ResponseHandshake() {}
+
+    /** Replaces a driver's send endpoints, unless they are configured already. */
+    static ResponseHandshake install(final MediaDriver.Context context) {
+        final ResponseHandshake handshake = new ResponseHandshake();
+        if (MemberSendEndpoint.isReplaceable(context)) {
+            context.sendChannelEndpointSupplier((channel, status, concluded) -> channel.isResponseControlMode()
+                    ? handshake.new Endpoint(channel, status, concluded)
+                    : new ServerSendEndpoint(channel, status, concluded));
+        }
+        return handshake;
+    }
+
+    /** Notes where a client's requests come from, if it asks for a response channel. */
+    void onSetup(final ReceiveChannelEndpoint endpoint, final SetupFlyweight setup, final InetSocketAddress source) {
+        if ((setup.flags() & SetupFlyweight.SEND_RESPONSE_SETUP_FLAG) != 0) {
+            if (clients.size() == CLIENTS_MAX) {
+                clients.remove(clients.keySet().iterator().next());
+            }
+            clients.putIfAbsent(Hashing.compoundKey(setup.streamId(), setup.sessionId()), new Client(endpoint, source));
+        }
+    }
+
+    /** Sends a client the session ID of its responses. Only the counters link a publication to the client's image. */
+    private void announce(final NetworkPublication responses, final CountersReader counters) {
+        final int id = counters.findByTypeIdAndRegistrationId(
+                AeronCounters.DRIVER_RECEIVER_HWM_TYPE_ID, responses.responseCorrelationId());
+        if (id == CountersReader.NULL_COUNTER_ID) {
+            return;
+        }
+        final int key = CountersReader.metaDataOffset(id) + CountersReader.KEY_OFFSET;
+        final int sessionId = counters.metaDataBuffer().getInt(key + StreamCounter.SESSION_ID_OFFSET);
+        final int streamId = counters.metaDataBuffer().getInt(key + StreamCounter.STREAM_ID_OFFSET);
+        final Client client = clients.remove(Hashing.compoundKey(streamId, sessionId));
+        if (client != null) {
+            final ImageConnection[] connection = {new ImageConnection(0, client.address)};
+            client.endpoint.sendResponseSetup(connection, sessionId, streamId, responses.sessionId());
+        }
+    }
+
+    /** A new publication starts its setup timer before it has an address to send to. */
+    private static void expireSetupTimer(final NetworkPublication responses) {
+        try {
+            final long startedNs = SETUP_TIME.getLong(responses);
+            SETUP_TIME.setLong(responses, startedNs - Configuration.PUBLICATION_SETUP_TIMEOUT_NS - 1);
+        } catch (final IllegalAccessException impossible) {
+            throw new IllegalStateException("cannot set a field that was made accessible", impossible);
+        }
+    }
+
+    private static Field findSetupTime() {
+        for (Class<?> type = NetworkPublication.class; type != null; type = type.getSuperclass()) {
+            for (final Field field : type.getDeclaredFields()) {
+                if (field.getName().equals("timeOfLastSetupNs") && field.trySetAccessible()) {
+                    return field;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** The socket from which responses are sent. */
+    private final class Endpoint extends ServerSendEndpoint {
+        private final Long2ObjectHashMap<NetworkPublication> unconnected = new Long2ObjectHashMap<>();
+        private final CountersReader counters;
+
+        Endpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
+            super(channel, status, context);
+            counters = context.countersManager();
+        }
+
+        @Override
+        public void registerForSend(final NetworkPublication publication) {
+            super.registerForSend(publication);
+            unconnected.put(Hashing.compoundKey(publication.streamId(), publication.sessionId()), publication);
+            announce(publication, counters);
+        }
+
+        @Override
+        public void unregisterForSend(final NetworkPublication publication) {
+            unconnected.remove(Hashing.compoundKey(publication.streamId(), publication.sessionId()));
+            super.unregisterForSend(publication);
+        }
+
+        @Override
+        public void onStatusMessage(
+                final StatusMessageFlyweight message,
+                final UnsafeBuffer buffer,
+                final int length,
+                final InetSocketAddress source,
+                final DriverConductorProxy conductor) {
+            super.onStatusMessage(message, buffer, length, source, conductor);
+            if ((message.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0 && SETUP_TIME != null) {
+                final NetworkPublication responses =
+                        unconnected.remove(Hashing.compoundKey(message.streamId(), message.sessionId()));
+                if (responses != null) {
+                    expireSetupTimer(responses);
+                }
+            }
+        }
+    }
+}

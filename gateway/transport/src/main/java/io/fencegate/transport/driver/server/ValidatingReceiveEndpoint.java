@@ -1,0 +1,185 @@
+package io.fencegate.transport.driver.server;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteOrder;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A receive endpoint that validates datagrams before the media driver processes them. It drops frames and
+ * {@linkplain IngressValidator ingress messages} with false lengths, padding that overruns its term, and setup messages
+ * with invalid term parameters. Aeron's driver trusts these lengths: one false value takes its conductor outside the
+ * log buffer, which stalls the publications of all clients. Drops are added to the driver's counter of invalid packets.
+ *
+ * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
+ *
+ * <p>Runs on the driver's receiver thread.
+ */
+public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
+    private static final int INVALID = -1;
+
+    private final IngressValidator ingress = new IngressValidator();
+    private final TermLengths termLengths = new TermLengths();
+    private final AtomicCounter dropped;
+    private MessageFilter filter;
+
+    ValidatingReceiveEndpoint(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter statusIndicator,
+            final MediaDriver.Context context) {
+        super(channel, dispatcher, statusIndicator, context);
+        dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+    }
+
+    /**
+     * Installs this endpoint in the context of a driver that has not been launched, and returns the context. It has no
+     * effect if Aeron's system property names another endpoint supplier.
+     */
+    public static MediaDriver.Context install(final MediaDriver.Context context) {
+        return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
+                ? context.receiveChannelEndpointSupplier(ValidatingReceiveEndpoint::new)
+                : context;
+    }
+
+    /**
+     * Adds a filter to a driver's endpoints, which must already be installed in the context. It has no effect if
+     * Aeron's system property names another endpoint supplier.
+     */
+    public static void addFilter(final MediaDriver.Context context, final MessageFilter filter) {
+        final ReceiveChannelEndpointSupplier endpoints = context.receiveChannelEndpointSupplier();
+        if (endpoints != null) {
+            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) -> {
+                final ReceiveChannelEndpoint endpoint = endpoints.newInstance(channel, dispatcher, status, concluded);
+                ((ValidatingReceiveEndpoint) endpoint).filter = filter;
+                return endpoint;
+            });
+        }
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (length < SetupFlyweight.HEADER_LENGTH || !termLengths.onSetup(header)) {
+            dropped.incrementRelease();
+            return;
+        }
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        final int end = end(buffer, length);
+        final boolean hasPadding = end > length;
+        final int termLength = hasPadding
+                ? termLengths.of(header.streamId(), header.sessionId())
+                : LogBufferDescriptor.TERM_MAX_LENGTH;
+        if (termLength == TermLengths.UNKNOWN) {
+            // The datagram is retransmitted once a setup message has supplied the term length.
+            sendSetupElicitingStatusMessage(transportIndex, source, header.sessionId(), header.streamId());
+            return 0;
+        }
+        if (end == INVALID || hasPadding && end > termLength - header.termOffset()) {
+            dropped.incrementRelease();
+            return 0;
+        }
+        if (filter != null && header.streamId() == filter.streamId()) {
+            applyFilter(buffer, length);
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /** Passes each unfragmented message to the filter. The frame lengths have been validated. */
+    private void applyFilter(final UnsafeBuffer buffer, final int length) {
+        int offset = 0;
+        while (length - offset > DataHeaderFlyweight.HEADER_LENGTH) {
+            final int frameLength = frameLength(buffer, offset);
+            final int flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
+            if ((flags & DataHeaderFlyweight.BEGIN_AND_END_FLAGS) == DataHeaderFlyweight.BEGIN_AND_END_FLAGS) {
+                filter.onMessage(
+                        buffer,
+                        offset + DataHeaderFlyweight.HEADER_LENGTH,
+                        frameLength - DataHeaderFlyweight.HEADER_LENGTH);
+            }
+            offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+    }
+
+    /**
+     * Validates a datagram's frames, which must fill it. Only the header of a padding frame is sent, as the last frame.
+     * A heartbeat is a header with a frame length of 0.
+     *
+     * @return the offset at which the frames end, which exceeds the datagram's length if there is padding; or
+     *     {@link #INVALID} if a frame is invalid
+     */
+    private int end(final UnsafeBuffer buffer, final int length) {
+        if (length < DataHeaderFlyweight.HEADER_LENGTH) {
+            return INVALID;
+        }
+        if (length == DataHeaderFlyweight.HEADER_LENGTH && frameLength(buffer, 0) == 0) {
+            return length;
+        }
+        int offset = 0;
+        while (offset < length) {
+            final int left = length - offset;
+            if (left < DataHeaderFlyweight.HEADER_LENGTH) {
+                return INVALID;
+            }
+            final int frameLength = frameLength(buffer, offset);
+            final boolean isPadding =
+                    buffer.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                            == HeaderFlyweight.HDR_TYPE_PAD;
+            if (isPadding && frameLength != DataHeaderFlyweight.HEADER_LENGTH) {
+                return left == DataHeaderFlyweight.HEADER_LENGTH
+                                && frameLength >= DataHeaderFlyweight.HEADER_LENGTH
+                                && frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH
+                        ? offset + frameLength
+                        : INVALID;
+            }
+            if (frameLength < DataHeaderFlyweight.HEADER_LENGTH
+                    || frameLength > left
+                    || !isPadding && !isMessageValid(buffer, offset, frameLength)) {
+                return INVALID;
+            }
+            offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+        return length;
+    }
+
+    private boolean isMessageValid(final UnsafeBuffer buffer, final int offset, final int frameLength) {
+        // The first frame's stream ID routes the whole datagram.
+        final int streamId = buffer.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return streamId != IngressValidator.STREAM_ID
+                || ingress.isValid(
+                        buffer,
+                        offset + DataHeaderFlyweight.HEADER_LENGTH,
+                        frameLength - DataHeaderFlyweight.HEADER_LENGTH,
+                        buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET));
+    }
+
+    private static int frameLength(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getInt(offset + HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+}
