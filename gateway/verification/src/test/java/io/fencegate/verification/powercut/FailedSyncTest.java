@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.cluster.aeron.files.DirectoryCheck;
 import io.fencegate.cluster.integrity.CommitMark;
-import io.fencegate.cluster.integrity.DirectoryCheck;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;

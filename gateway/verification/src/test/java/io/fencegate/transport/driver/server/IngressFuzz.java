@@ -1,4 +1,4 @@
-package io.fencegate.cluster.driver;
+package io.fencegate.transport.driver.server;
 
 import io.aeron.cluster.codecs.AdminRequestDecoder;
 import io.aeron.cluster.codecs.ChallengeResponseDecoder;
