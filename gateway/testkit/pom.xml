@@ -25,15 +25,7 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
-            <artifactId>fencegate-cluster</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.fencegate</groupId>
-            <artifactId>fencegate-sequencer</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.fencegate</groupId>
-            <artifactId>fencegate-storage</artifactId>
+            <artifactId>fencegate-assembly</artifactId>
         </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>

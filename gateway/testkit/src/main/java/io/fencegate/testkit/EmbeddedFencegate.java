@@ -1,6 +1,7 @@
 package io.fencegate.testkit;
 
 import io.aeron.exceptions.AeronException;
+import io.fencegate.assembly.EmbeddedDeployment;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.ConnectionString;
@@ -33,12 +34,12 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     private final List<FencegateConnection> connections = new ArrayList<>();
     private final Path directory;
-    private final Servers servers;
+    private final EmbeddedDeployment servers;
     private boolean isClosed;
 
-    private EmbeddedFencegate(final int nodes, final IssuerRule issuer) throws IOException {
+    private EmbeddedFencegate(final int nodes, final int gateways, final IssuerRule issuer) throws IOException {
         directory = Files.createTempDirectory("fencegate-");
-        servers = new Servers(directory, nodes, issuer);
+        servers = new EmbeddedDeployment(directory, nodes, gateways, issuer);
         try {
             servers.start();
         } catch (final Throwable failure) {
@@ -67,7 +68,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
         if (nodes != 1 && nodes != 3 && nodes != 5) {
             throw new IllegalArgumentException("A sequencer has 1, 3 or 5 nodes, not " + nodes + ".");
         }
-        return start(nodes, IssuerRule.SEQUENCER);
+        return start(nodes, 1, IssuerRule.SEQUENCER);
     }
 
     /**
@@ -77,14 +78,14 @@ public final class EmbeddedFencegate implements AutoCloseable {
      * @return the running instance; close it
      */
     public static EmbeddedFencegate startExternal(final Issuer.Kind kind) {
-        return start(0, new IssuerRule(Objects.requireNonNull(kind, "kind"), null));
+        return start(0, 1, new IssuerRule(Objects.requireNonNull(kind, "kind"), null));
     }
 
-    private static EmbeddedFencegate start(final int nodes, final IssuerRule issuer) {
+    private static EmbeddedFencegate start(final int nodes, final int gateways, final IssuerRule issuer) {
         JvmSetup.apply();
         for (int attempt = 1; ; attempt++) {
             try {
-                return new EmbeddedFencegate(nodes, issuer);
+                return new EmbeddedFencegate(nodes, gateways, issuer);
             } catch (final IOException unwritable) {
                 throw new UncheckedIOException("Cannot write to java.io.tmpdir", unwritable);
             } catch (final AeronException | IllegalStateException failure) {
@@ -129,7 +130,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** {@return the gateway's journal directory} */
     public Path journalDirectory() {
-        return servers.journalDirectory();
+        return servers.gateway().journalDirectory();
     }
 
     /**
@@ -145,7 +146,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
                 throw new IllegalStateException("Cannot expire the lease on " + name + ": nobody holds it.");
             }
             final Grant fence = operator.revoke(name).grant();
-            if (servers.hasGateway()) {
+            if (servers.gateway().isRunning()) {
                 operator.open(fence).close();
             }
         } catch (final StaleTokenException ignored) {
@@ -155,13 +156,13 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** Stops the gateway and keeps its journal. */
     public synchronized void stopGateway() {
-        servers.stopGateway();
+        servers.gateway().stop();
     }
 
     /** Starts the gateway if it is stopped. */
     public synchronized void startGateway() {
         checkOpen();
-        servers.startGateway();
+        servers.gateway().start();
     }
 
     /**
@@ -171,25 +172,24 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void restartGateway(final long floor) {
         checkOpen();
-        servers.stopGateway();
-        servers.startGateway(new Floor(floor));
+        servers.gateway().restart(new Floor(floor));
     }
 
     /** Stops all sequencer nodes and keeps their logs. */
     public synchronized void stopSequencer() {
-        servers.stopSequencer();
+        servers.sequencer().stop();
     }
 
     /** Stops the sequencer's leader. The other nodes elect a new one if they are a majority. */
     public synchronized void stopSequencerLeader() {
         checkOpen();
-        servers.stopLeader();
+        servers.sequencer().stopLeader();
     }
 
     /** Stops any running sequencer nodes, starts all of them, and waits for a leader. */
     public synchronized void restartSequencer() {
         checkOpen();
-        servers.startSequencer();
+        servers.sequencer().restart();
     }
 
     /**

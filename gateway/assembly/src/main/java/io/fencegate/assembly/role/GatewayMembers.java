@@ -173,9 +173,7 @@ public final class GatewayMembers {
             final Components components) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
-            final MemberConfig config = settings.apply(MemberConfig.of(id, addresses, own, aeronDirectory)
-                    .withGateway(gateway)
-                    .withFloor(floor));
+            final MemberConfig config = settings.config(id, addresses, directory, gateway, floor);
             return GatewayMember.launch(
                     placement.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {

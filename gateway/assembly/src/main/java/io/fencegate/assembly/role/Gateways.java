@@ -246,6 +246,12 @@ public final class Gateways {
         }
     }
 
+    /**
+     * Returns the configuration of a gateway that requires no login.
+     *
+     * @param directory the data directory
+     * @param aeronDirectory the directory of its media driver
+     */
     public static GatewayConfig config(
             final Configuration configuration,
             final Path directory,

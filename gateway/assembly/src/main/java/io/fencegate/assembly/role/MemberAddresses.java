@@ -50,10 +50,15 @@ public final class MemberAddresses {
                 .get(Settings.GATEWAY_NODES)
                 .orElse(ClusterSize.THREE)
                 .count();
+        return reserve("localhost", count, components);
+    }
+
+    /** Returns addresses on a local host, whose ports stay reserved until the components are closed. */
+    public static List<MemberAddress> reserve(final String host, final int count, final Components components) {
+        final List<MemberAddress> members = new ArrayList<>();
         while (members.size() < count) {
-            final PortReservation ports =
-                    components.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
-            members.add(MemberConfig.address("localhost", ports.first()));
+            final PortReservation ports = components.add(PortReservation.udpAndLastTcp(host, MemberConfig.PORTS));
+            members.add(MemberConfig.address(host, ports.first()));
         }
         return members;
     }

@@ -4,14 +4,19 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.ThreadsMode;
+import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.ThreadingConfig;
+import io.fencegate.journal.Floor;
 import io.fencegate.replica.MemberConfig;
+import io.fencegate.storage.GatewayConfig;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -20,13 +25,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** The thread, timeout and log settings of a replicated gateway's members. */
-final class MemberSettings {
+public final class MemberSettings {
     private final ThreadingConfig threading;
     private final MaintenanceConfig maintenance;
     private final ClusterTimings timings;
 
     /** Throws a {@link ConfigurationException} if the settings do not suit this host or the number of members here. */
-    MemberSettings(final Configuration configuration, final int membersHere) {
+    public MemberSettings(final Configuration configuration, final int membersHere) {
         requireSuitableMode(configuration);
         final IdlePolicy idle = configuration.get(Settings.GATEWAY_IDLE);
         final Map<String, String> spinning = new LinkedHashMap<>();
@@ -47,6 +52,25 @@ final class MemberSettings {
         maintenance = MemberConfig.MAINTENANCE
                 .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))
                 .withLogBudget(configuration.get(Settings.GATEWAY_LOG_BUDGET));
+    }
+
+    /**
+     * Returns the configuration of one member.
+     *
+     * @param directory the data directory, which contains the member's
+     * @param gateway from {@link Gateways#config}, with the directory of the member's own media driver
+     * @param floor the token floor if this member creates the journal
+     */
+    public MemberConfig config(
+            final int id,
+            final List<MemberAddress> addresses,
+            final Path directory,
+            final GatewayConfig gateway,
+            final Floor floor) {
+        final Path own = GatewayDirectory.member(directory, id);
+        return apply(MemberConfig.of(id, addresses, own, Path.of(gateway.aeronDirectory()))
+                .withGateway(gateway)
+                .withFloor(floor));
     }
 
     MemberConfig apply(final MemberConfig config) {

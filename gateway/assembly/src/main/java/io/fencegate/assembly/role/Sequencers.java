@@ -89,8 +89,7 @@ public final class Sequencers {
                     "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes=" + nodes
                             + "; use --nodes 1, or one process for each node");
         }
-        final PinnedThreads threads = threads(configuration);
-        ThreadLayout.requireApart(threads, configuration);
+        ThreadLayout.requireApart(threads(configuration), configuration);
 
         final Path aeronDirectory = SharedMemory.of(configuration).embeddedNodes(directory);
         final List<Path> nodeDirectories = IntStream.range(0, nodes)
@@ -100,14 +99,7 @@ public final class Sequencers {
         try {
             requireSameNodes(directory, nodes);
             final List<SequencerConfig> configs =
-                    SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
-                            .map(config -> config.withAdmission(admission)
-                                    .withStorage(storage(configuration, config))
-                                    .withUpkeep(maintenance(configuration))
-                                    .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
-                                    .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
-                                    .withThreads(thread -> threads.named(thread.label())))
-                            .toList();
+                    configs(configuration, members, directory, aeronDirectory, keys, admission);
             final SequencerCluster cluster =
                     components.add(SequencerCluster.launchRepairing(configs, repair(configuration), new Listener()));
             for (final SequencerNode node : cluster.nodes()) {
@@ -124,6 +116,30 @@ public final class Sequencers {
         } catch (final IllegalArgumentException invalid) {
             throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + invalid.getMessage());
         }
+    }
+
+    /**
+     * Returns the configurations of a sequencer whose nodes all run in this process.
+     *
+     * @param directory the sequencer's directory
+     * @param aeronDirectory the prefix of the directories of the nodes' media drivers
+     */
+    public static List<SequencerConfig> configs(
+            final Configuration configuration,
+            final List<MemberEndpoints> members,
+            final Path directory,
+            final Path aeronDirectory,
+            final SealKey.Source keys,
+            final Admission admission) {
+        final PinnedThreads threads = threads(configuration);
+        return SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
+                .map(config -> config.withAdmission(admission)
+                        .withStorage(storage(configuration, config))
+                        .withUpkeep(maintenance(configuration))
+                        .withGrantDelayMs(configuration.get(Settings.SEQUENCER_GRANT_DELAY))
+                        .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
+                        .withThreads(thread -> threads.named(thread.label())))
+                .toList();
     }
 
     /** Publishes the IPC address of this process's sequencer to a driver's clients, if it has only one node. */
