@@ -31,6 +31,7 @@ import org.agrona.IoUtil;
  */
 public final class EmbeddedFencegate implements AutoCloseable {
     private static final int START_ATTEMPTS = 3;
+    private static final int MEMBERS = 3;
 
     private final List<FencegateConnection> connections = new ArrayList<>();
     private final Path directory;
@@ -72,6 +73,15 @@ public final class EmbeddedFencegate implements AutoCloseable {
     }
 
     /**
+     * Starts a one-node sequencer and a replicated gateway of three members, and waits until they are ready.
+     *
+     * @return the running instance
+     */
+    public static EmbeddedFencegate startReplicated() {
+        return start(1, MEMBERS, IssuerRule.SEQUENCER);
+    }
+
+    /**
      * Starts only a gateway, for the tokens of another lock service. Connect with {@link #url()} and that service.
      *
      * @param kind of the service
@@ -97,7 +107,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
         }
     }
 
-    /** {@return a connection string that reaches the gateway over IPC; append parameters with {@code &}} */
+    /** {@return a connection string that uses IPC, unless the gateway is replicated; append parameters with {@code &}} */
     public String url() {
         final String encoded = URLEncoder.encode(directory.toString(), StandardCharsets.UTF_8);
         return ConnectionString.LOCAL + "?dir=" + encoded.replace("+", "%20").replace("%2F", "/");
@@ -128,7 +138,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
                 .withGateway(endpoints.gateway());
     }
 
-    /** {@return the gateway's journal directory} */
+    /** {@return the gateway's journal directory, or member 0's if it is replicated} */
     public Path journalDirectory() {
         return servers.gateway().journalDirectory();
     }
@@ -154,12 +164,22 @@ public final class EmbeddedFencegate implements AutoCloseable {
         }
     }
 
-    /** Stops the gateway and keeps its journal. */
+    /** Stops the gateway, or all its members, and keeps the journal. */
     public synchronized void stopGateway() {
         servers.gateway().stop();
     }
 
-    /** Starts the gateway if it is stopped. */
+    /**
+     * Stops the leader of a replicated gateway. The other members elect a new one if they are a majority.
+     *
+     * @throws IllegalStateException if the gateway is not replicated, or has no leader
+     */
+    public synchronized void stopGatewayLeader() {
+        checkOpen();
+        servers.gateway().stopLeader();
+    }
+
+    /** Starts the gateway, or those of its members that are stopped, and waits until it is ready. */
     public synchronized void startGateway() {
         checkOpen();
         servers.gateway().start();
@@ -169,6 +189,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
      * Restarts the gateway with a token floor, as {@code --floor} does.
      *
      * @param floor the lowest token that it accepts from now on
+     * @throws IllegalStateException if the gateway is replicated
      */
     public synchronized void restartGateway(final long floor) {
         checkOpen();

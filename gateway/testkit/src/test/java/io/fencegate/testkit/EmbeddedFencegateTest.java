@@ -31,6 +31,7 @@ class EmbeddedFencegateTest {
                 EmbeddedFencegate second = starting.get()) {
             directory = first.journalDirectory().getParent();
             assertTrue(first.connect().lock("same").tryLock());
+            assertThrows(IllegalStateException.class, first::stopGatewayLeader);
             assertThrows(IllegalStateException.class, () -> second.expireLease("same"));
             assertTrue(second.connect().lock("same").tryLock());
         }
