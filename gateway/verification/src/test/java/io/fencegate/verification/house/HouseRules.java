@@ -68,9 +68,7 @@ final class HouseRules {
                             "replica",
                             "client",
                             "tuning")),
-            Map.entry(
-                    "testkit",
-                    Set.of("core", "codecs", "transport", "journal", "cluster", "sequencer", "storage", "client")),
+            Map.entry("testkit", Set.of("core", "journal", "client", "assembly")),
             Map.entry(
                     "app",
                     Set.of(
