@@ -92,8 +92,8 @@ public final class CapacityCommand implements Callable<Integer> {
         print(CapacityTable.rows(load, service));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
-            try (LocalDeployment stage = LocalDeployment.open(keep, "fencegate-capacity-")) {
-                final ClusterRun run = new ClusterRun(load, nodes, stage.directory());
+            try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-capacity-")) {
+                final ClusterRun run = new ClusterRun(load, nodes, deployment.directory());
                 terminal.printNotice("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();
                 print(CapacityTable.rows(nodes, load, cluster));

@@ -62,7 +62,7 @@ final class CapacityTable {
                 figures.listNs()));
         rows.add(new Row("sweepRate", "leases ended", load.leases() / endingNs * NS_PER_MS, "per ms of the service"));
         rows.add(new Row("snapshotSize", "snapshot", figures.snapshotBytes() / MEGA, "MB"));
-        rows.add(ms("snapshotTell", "to encode it", figures.tellNs()));
+        rows.add(ms("snapshotTell", "to encode it", figures.encodeNs()));
         return rows;
     }
 

@@ -11,7 +11,7 @@ package io.fencegate.verification.capacity;
  * @param listNs a page of leases while all of them were over and none was ended yet
  * @param snapshotBytes of a snapshot of them
  * @param snapshotRecords of that snapshot
- * @param tellNs to encode it
+ * @param encodeNs to encode it
  */
 record ServiceFigures(
         Stopwatch fill,
@@ -22,4 +22,4 @@ record ServiceFigures(
         long listNs,
         long snapshotBytes,
         long snapshotRecords,
-        long tellNs) {}
+        long encodeNs) {}

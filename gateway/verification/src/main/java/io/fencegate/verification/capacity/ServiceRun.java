@@ -25,8 +25,8 @@ final class ServiceRun {
     private static final int ENTRY_LENGTH = 256;
 
     private final Load load;
-    private final Outlet session = new Outlet();
-    private final HandLog log = new HandLog(session);
+    private final GrantCounter session = new GrantCounter();
+    private final SingleSessionCluster log = new SingleSessionCluster(session);
     private final SequencerCounters counters = new SequencerCounters();
     private final SequencerService service;
     private final UnsafeBuffer listing = new UnsafeBuffer(new byte[64]);
@@ -55,12 +55,12 @@ final class ServiceRun {
         final long granted = session.granted();
         final long heapBytes = heapBytes() - heapBefore;
         final long[] snapshot = new long[2];
-        final long tellBegan = System.nanoTime();
+        final long encodeBegan = System.nanoTime();
         service.writeState((buffer, offset, length) -> {
             snapshot[0] += length;
             snapshot[1]++;
         });
-        final long tellNs = System.nanoTime() - tellBegan;
+        final long encodeNs = System.nanoTime() - encodeBegan;
         final long listNs = endAll();
         final Stopwatch ticks = new Stopwatch();
         final Stopwatch commands = new Stopwatch();
@@ -71,7 +71,7 @@ final class ServiceRun {
                 command(commands, load.buffer(), load.endProbe(++requestId, session.tokenLast()));
             }
         }
-        return new ServiceFigures(fill, ticks, commands, granted, heapBytes, listNs, snapshot[0], snapshot[1], tellNs);
+        return new ServiceFigures(fill, ticks, commands, granted, heapBytes, listNs, snapshot[0], snapshot[1], encodeNs);
     }
 
     /** Lets time go on until every lease is over, and asks for a page of those that are not. */

@@ -77,10 +77,10 @@ public final class DiskfullCommand implements Callable<Integer> {
     }
 
     private boolean play(final String kind) {
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-diskfull-")) {
-            final Path files = stage.directory().resolve("files");
-            mount(kind, stage.directory(), files);
-            try (GatewayHost host = new GatewayHost(stage, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-diskfull-")) {
+            final Path files = deployment.directory().resolve("files");
+            mount(kind, deployment.directory(), files);
+            try (GatewayHost host = new GatewayHost(deployment, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {
                 final FullDisk disk = new FullDisk(host, files, BALLAST_LENGTH, step -> print(kind, step));
                 final Path journal = files.resolve("journal");
                 final ComparisonResult result = disk.play(journal);

@@ -33,16 +33,16 @@ record Damage(Kind kind, String file, long offset, Folder folder) {
         EXCHANGED
     }
 
-    /** Draws one: of ten, five are flipped bits. @param whole folder @param chance of the seed */
-    static Damage next(final Folder whole, final Random chance) {
+    /** Draws one: of ten, five are flipped bits. @param whole folder @param random of the seed */
+    static Damage next(final Folder whole, final Random random) {
         final Kind[] kinds = Kind.values();
-        final Kind kind = chance.nextBoolean() ? Kind.FLIPPED : kinds[1 + chance.nextInt(kinds.length - 1)];
+        final Kind kind = random.nextBoolean() ? Kind.FLIPPED : kinds[1 + random.nextInt(kinds.length - 1)];
         final List<String> names = List.copyOf(whole.files().keySet());
-        final String name = names.get(chance.nextInt(names.size()));
+        final String name = names.get(random.nextInt(names.size()));
         final Content content = whole.files().get(name);
-        final int offset = place(content, chance);
+        final int offset = place(content, random);
         return switch (kind) {
-            case FLIPPED -> new Damage(kind, name, offset, whole.with(name, flip(content, offset, chance)));
+            case FLIPPED -> new Damage(kind, name, offset, whole.with(name, flip(content, offset, random)));
             case ZEROED -> {
                 final int page = offset / PAGE_LENGTH * PAGE_LENGTH;
                 yield new Damage(kind, name, page, whole.with(name, zero(content, page, page + PAGE_LENGTH)));
@@ -55,7 +55,7 @@ record Damage(Kind kind, String file, long offset, Folder folder) {
                 new Damage(kind, name, offset, whole.with(name, zero(content, offset, Integer.MAX_VALUE)));
             case MISSING -> new Damage(kind, name, 0, whole.with(name, null));
             case EXCHANGED -> {
-                final String other = names.get(chance.nextInt(names.size()));
+                final String other = names.get(random.nextInt(names.size()));
                 final Content others = whole.files().get(other);
                 yield new Damage(
                         kind, name + " " + other, 0, whole.with(name, others).with(other, content));
@@ -64,21 +64,21 @@ record Damage(Kind kind, String file, long offset, Folder folder) {
     }
 
     /** A byte that is in use, mostly; or any. */
-    private static int place(final Content content, final Random chance) {
+    private static int place(final Content content, final Random random) {
         final int used = content.bytes().length;
-        if (used == 0 || chance.nextInt(TRIES) == 0) {
-            return chance.nextInt((int) Math.max(1, content.length()));
+        if (used == 0 || random.nextInt(TRIES) == 0) {
+            return random.nextInt((int) Math.max(1, content.length()));
         }
-        int offset = chance.nextInt(used);
+        int offset = random.nextInt(used);
         for (int tries = 0; content.bytes()[offset] == 0 && tries < TRIES; tries++) {
-            offset = chance.nextInt(used);
+            offset = random.nextInt(used);
         }
         return offset;
     }
 
-    private static Content flip(final Content content, final int offset, final Random chance) {
+    private static Content flip(final Content content, final int offset, final Random random) {
         final byte[] bytes = Arrays.copyOf(content.bytes(), Math.max(offset + 1, content.bytes().length));
-        bytes[offset] ^= (byte) (1 << chance.nextInt(Byte.SIZE));
+        bytes[offset] ^= (byte) (1 << random.nextInt(Byte.SIZE));
         return new Content(bytes, Math.max(content.length(), bytes.length));
     }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
                     + " first failures are listed)."
         })
 public final class FlipsCommand implements Callable<Integer> {
-    private static final int TOLD_MAX = 20;
+    private static final int PRINTED_MAX = 20;
     private static final int JOURNAL_PLACES = 10_000;
     private static final int SEQUENCER_PLACES = 500;
 
@@ -83,7 +83,7 @@ public final class FlipsCommand implements Callable<Integer> {
 
     private int report(final List<ResultLine> rows, final List<String> broken) {
         rows.forEach(row -> terminal.print(row.line(output.json())));
-        broken.stream().limit(TOLD_MAX).forEach(terminal::printError);
+        broken.stream().limit(PRINTED_MAX).forEach(terminal::printError);
         return (broken.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 }

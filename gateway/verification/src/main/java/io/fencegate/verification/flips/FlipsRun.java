@@ -30,7 +30,7 @@ final class FlipsRun {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long PATIENCE_S = 30;
 
-    private final Map<Damage.Kind, Map<Judge.Outcome, Integer>> outcomes = new EnumMap<>(Damage.Kind.class);
+    private final Map<Damage.Kind, Map<DamageChecker.Outcome, Integer>> outcomes = new EnumMap<>(Damage.Kind.class);
     private final List<String> broken = new ArrayList<>();
 
     private FlipsRun() {}
@@ -45,19 +45,19 @@ final class FlipsRun {
     static FlipsRun of(final int places, final long seed) {
         final FlipsRun run = new FlipsRun();
         final PrintStream errors = System.err;
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
         final ExecutorService opener = Executors.newSingleThreadExecutor(task -> {
             final Thread thread = new Thread(task, "opens-damaged-journals");
             thread.setDaemon(true);
             return thread;
         });
-        try (JournalDirectories ground =
+        try (JournalDirectories directories =
                 JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
-            System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
-            final Path directory = Files.createDirectories(ground.next());
-            final Specimen specimen = new Specimen();
-            final Folder whole = opener.submit(() -> specimen.make(directory)).get();
-            run.damage(whole, new Judge(directory, whole, specimen.synced(), said), opener, places, new Random(seed));
+            System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
+            final Path directory = Files.createDirectories(directories.next());
+            final SampleJournal sample = new SampleJournal();
+            final Folder whole = opener.submit(() -> sample.make(directory)).get();
+            run.damage(whole, new DamageChecker(directory, whole, sample.synced(), stderr), opener, places, new Random(seed));
             return run;
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
@@ -73,15 +73,15 @@ final class FlipsRun {
     }
 
     private void damage(
-            final Folder whole, final Judge judge, final ExecutorService opener, final int places, final Random chance)
+            final Folder whole, final DamageChecker checker, final ExecutorService opener, final int places, final Random random)
             throws InterruptedException {
         for (int place = 0; place < places; place++) {
-            final Damage damage = Damage.next(whole, chance);
+            final Damage damage = Damage.next(whole, random);
             final String name = "place=" + place + " " + damage.describe();
             try {
-                final Judge.Outcome outcome =
-                        opener.submit(() -> judge.judge(damage)).get(PATIENCE_S, TimeUnit.SECONDS);
-                outcomes.computeIfAbsent(damage.kind(), kind -> new EnumMap<>(Judge.Outcome.class))
+                final DamageChecker.Outcome outcome =
+                        opener.submit(() -> checker.classify(damage)).get(PATIENCE_S, TimeUnit.SECONDS);
+                outcomes.computeIfAbsent(damage.kind(), kind -> new EnumMap<>(DamageChecker.Outcome.class))
                         .merge(outcome, 1, Integer::sum);
             } catch (final ExecutionException failed) {
                 broken.add(name + ": " + failed.getCause().getMessage());
@@ -93,7 +93,7 @@ final class FlipsRun {
     }
 
     /** What became of the damages. @return how often, by kind */
-    Map<Damage.Kind, Map<Judge.Outcome, Integer>> outcomes() {
+    Map<Damage.Kind, Map<DamageChecker.Outcome, Integer>> outcomes() {
         return outcomes;
     }
 
@@ -102,7 +102,7 @@ final class FlipsRun {
         final List<ResultLine> rows = new ArrayList<>();
         outcomes.forEach((kind, counts) -> {
             final ResultLine row = new ResultLine().with("damage", kind.name());
-            for (final Judge.Outcome outcome : Judge.Outcome.values()) {
+            for (final DamageChecker.Outcome outcome : DamageChecker.Outcome.values()) {
                 row.with(outcome.name().toLowerCase(Locale.ROOT), counts.getOrDefault(outcome, 0));
             }
             rows.add(row);

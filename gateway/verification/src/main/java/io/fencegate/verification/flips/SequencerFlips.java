@@ -51,15 +51,15 @@ final class SequencerFlips {
 
     static SequencerFlips of(final int places, final long seed) {
         final SequencerFlips run = new SequencerFlips();
-        try (JournalDirectories ground =
+        try (JournalDirectories directories =
                 JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
-            final List<Folder> images = run.record(config(ground.next()));
+            final List<Folder> images = run.record(config(directories.next()));
             for (final Folder image : images) {
-                run.startAndCompare(image, config(ground.next()));
+                run.startAndCompare(image, config(directories.next()));
             }
             final Random random = new Random(seed);
             for (int place = 0; place < places; place++) {
-                run.check(place, Damage.next(images.get(place % images.size()), random), config(ground.next()));
+                run.check(place, Damage.next(images.get(place % images.size()), random), config(directories.next()));
             }
             return run;
         } catch (final IOException failed) {

@@ -32,10 +32,10 @@ final class FloodActor {
 
     private final SynchronousQueue<LineMessage> orders = new SynchronousQueue<>();
     private final byte[] idleness = new byte[4096];
-    private final Random chance = new Random(2);
+    private final Random random = new Random(2);
     private final Aeron aeron;
     private final SealKey key;
-    private Torrent torrent;
+    private FloodGenerator generator;
 
     private FloodActor(final Aeron aeron, final SealKey key) {
         this.aeron = aeron;
@@ -71,10 +71,10 @@ final class FloodActor {
                 obey(order);
             }
             for (int i = 0; i < STEPS_PER_LOOK; i++) {
-                if (torrent == null) {
-                    chance.nextBytes(idleness);
+                if (generator == null) {
+                    random.nextBytes(idleness);
                 } else {
-                    torrent.pour();
+                    generator.pour();
                 }
             }
         }
@@ -82,15 +82,15 @@ final class FloodActor {
 
     private void obey(final LineMessage order) {
         if (order.type().equals(POUR)) {
-            torrent = new Torrent(Flood.valueOf(order.text("flood")), aeron, key, order.number("serial"));
-            while (torrent.sent() == 0) {
-                torrent.pour();
+            generator = new FloodGenerator(Flood.valueOf(order.text("flood")), aeron, key, order.number("serial"));
+            while (generator.sent() == 0) {
+                generator.pour();
             }
             System.out.println(LineMessage.of(POUR));
         } else {
-            System.out.println(LineMessage.of(HOLD).with("sent", torrent.sent()).with("serial", torrent.serial()));
-            torrent.close();
-            torrent = null;
+            System.out.println(LineMessage.of(HOLD).with("sent", generator.sent()).with("serial", generator.serial()));
+            generator.close();
+            generator = null;
         }
     }
 }

@@ -29,7 +29,7 @@ final class FloodedGateway implements AutoCloseable {
     private static final long WARMUP_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final ServerProcess gateway;
-    private final WorkerProcess stranger;
+    private final WorkerProcess flooder;
     private final Aeron aeron;
     private final Neighbour neighbour;
     private long serial = 1;
@@ -37,17 +37,17 @@ final class FloodedGateway implements AutoCloseable {
     /**
      * Starts the processes.
      *
-     * @param stage that ends them
+     * @param deployment that ends them
      */
-    FloodedGateway(final LocalDeployment stage) {
-        final Path keyFile = DataDirectory.sealKey(stage.directory());
+    FloodedGateway(final LocalDeployment deployment) {
+        final Path keyFile = DataDirectory.sealKey(deployment.directory());
         final SealKey key = SealKeyFile.create(keyFile);
-        final String aeronDirectory = stage.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
-        gateway = stage.startServer(
+        final String aeronDirectory = deployment.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        gateway = deployment.startServer(
                 "gateway", "gateway", "--floor", "0", "--set", Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         neighbour = new Neighbour(aeronDirectory, key);
-        stranger = stage.startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
+        flooder = deployment.startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
     }
 
     /**
@@ -57,7 +57,7 @@ final class FloodedGateway implements AutoCloseable {
      */
     void lendCores() {
         Scheduling.runFirst(gateway.process().pid(), Threading.LINE);
-        Scheduling.runLast(stranger.process().pid(), FloodActor.THREAD);
+        Scheduling.runLast(flooder.process().pid(), FloodActor.THREAD);
     }
 
     /**
@@ -92,11 +92,11 @@ final class FloodedGateway implements AutoCloseable {
         long sent = 0;
         for (int block = 0; block < blocks; block++) {
             alone.add(neighbour.write(blockNs));
-            stranger.call(
+            flooder.call(
                     LineMessage.of(FloodActor.POUR).with("flood", flood.name()).with("serial", serial + 1),
                     FloodActor.POUR);
             beside.add(neighbour.write(blockNs));
-            final LineMessage poured = stranger.call(LineMessage.of(FloodActor.HOLD), FloodActor.HOLD);
+            final LineMessage poured = flooder.call(LineMessage.of(FloodActor.HOLD), FloodActor.HOLD);
             sent += poured.number("sent");
             serial = poured.number("serial");
         }

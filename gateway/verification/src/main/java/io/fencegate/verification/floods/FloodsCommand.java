@@ -79,8 +79,8 @@ public final class FloodsCommand implements Callable<Integer> {
     public Integer call() {
         final List<Flood> floods = chosen();
         terminal.printNotice("starting a media driver, a gateway and a hostile client ...");
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-floods-");
-                FloodedGateway gateway = new FloodedGateway(stage)) {
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-floods-");
+                FloodedGateway gateway = new FloodedGateway(deployment)) {
             if (isLendingCores) {
                 gateway.lendCores();
             }

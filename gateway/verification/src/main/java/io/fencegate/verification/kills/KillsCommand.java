@@ -90,10 +90,10 @@ public final class KillsCommand implements Callable<Integer> {
         final long fromNs = System.nanoTime();
         ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
                 JournalDirectories journals = JournalDirectories.open(directory, "fencegate-kills-");
                 GatewayHost host =
-                        new GatewayHost(stage, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {
+                        new GatewayHost(deployment, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {
             host.hasten(journals.next());
             final CrashRounds run = new CrashRounds(host, host::kill, drawn);
             while (done < rounds && result.isKept()) {

@@ -1,9 +1,9 @@
 package io.fencegate.verification.simulator;
 
 import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.plan.Stimulus;
-import io.fencegate.verification.simulator.world.Actor;
 import java.util.List;
 
 /** The gateway of a simulation run: a single process, or the members of a replicated one. One thread. */

@@ -7,13 +7,13 @@ import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.simulator.checkin.MemberSite;
 import io.fencegate.verification.simulator.checkin.MemberSite.Volume;
 import io.fencegate.verification.simulator.checkin.SiteContext;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.List;
 
 /**
@@ -29,7 +29,7 @@ final class MemberRollbackDeployment implements Deployment {
     private final ReplicatedDeployment replicated;
     private final ReplicaCluster cluster;
     private final SiteContext context;
-    private final Chance chance;
+    private final SeededRandom random;
     private final List<MemberSite> sites;
     private List<Volume> replaced = List.of();
 
@@ -41,13 +41,13 @@ final class MemberRollbackDeployment implements Deployment {
     private boolean isHealed;
     private String failure;
 
-    MemberRollbackDeployment(final ReplicatedDeployment replicated, final SiteContext context, final Chance chance) {
+    MemberRollbackDeployment(final ReplicatedDeployment replicated, final SiteContext context, final SeededRandom random) {
         this.replicated = replicated;
         this.context = context;
-        this.chance = chance;
+        this.random = random;
         cluster = replicated.cluster();
         sites = cluster.members().stream()
-                .map(member -> new MemberSite(member, context, chance.of(member.name()), this::onTaken))
+                .map(member -> new MemberSite(member, context, random.of(member.name()), this::onTaken))
                 .toList();
     }
 
@@ -106,7 +106,7 @@ final class MemberRollbackDeployment implements Deployment {
         final MemberSite site = sites.get((leader + 1) % sites.size());
         final Volume volume = snapshot(site);
         cluster.links().isolate((leader + 2) % sites.size(), SNAPSHOT_AGE_NS);
-        context.agenda().after(SNAPSHOT_AGE_NS, () -> {
+        context.scheduler().after(SNAPSHOT_AGE_NS, () -> {
             if (isUndisturbed() && site.hasReportedSince(volume) && cluster.mayLose(site.member())) {
                 record(FaultKind.MEMBER_ROLLED_BACK, site);
                 replicated.kill(sites.get(leader).member(), false, leaderDownNs);
@@ -118,9 +118,9 @@ final class MemberRollbackDeployment implements Deployment {
     }
 
     private void rollBackMajority() {
-        final List<MemberSite> majority = sites.subList(0, (int) chance.between(sites.size() / 2 + 1, sites.size()));
+        final List<MemberSite> majority = sites.subList(0, (int) random.between(sites.size() / 2 + 1, sites.size()));
         final List<Volume> volumes = majority.stream().map(this::snapshot).toList();
-        context.agenda().after(SNAPSHOT_AGE_NS, () -> {
+        context.scheduler().after(SNAPSHOT_AGE_NS, () -> {
             if (isUndisturbed()
                     && majority.stream()
                             .allMatch(site -> site.hasReportedSince(
@@ -135,10 +135,10 @@ final class MemberRollbackDeployment implements Deployment {
     /** Once a majority says that it cannot reseed, the member with the longest journal starts a new cluster. */
     private void followAdvice() {
         if (2 * cluster.members().stream().filter(SimulatedMember::isMarked).count() < sites.size()) {
-            context.agenda().after(2 * SECOND_NS, this::followAdvice);
+            context.scheduler().after(2 * SECOND_NS, this::followAdvice);
             return;
         }
-        context.tally().count(FaultKind.ADVICE_FOLLOWED);
+        context.counters().count(FaultKind.ADVICE_FOLLOWED);
         replaceCluster(sites.stream()
                 .reduce((a, b) -> b.member().position() > a.member().position() ? b : a)
                 .orElseThrow());
@@ -165,7 +165,7 @@ final class MemberRollbackDeployment implements Deployment {
     private void resurrect() {
         if (isUndisturbed() && !replaced.isEmpty() && sites.stream().anyMatch(MemberSite::hasReported)) {
             record(FaultKind.DIRECTORY_RESURRECTED, sites.get(0));
-            refusalsMissing = (int) chance.between(1, sites.size());
+            refusalsMissing = (int) random.between(1, sites.size());
             sites.subList(0, refusalsMissing).forEach(MemberSite::stop);
             displaced =
                     sites.stream().limit(refusalsMissing).map(this::snapshot).toList();
@@ -198,9 +198,9 @@ final class MemberRollbackDeployment implements Deployment {
     }
 
     private void record(final FaultKind fault, final MemberSite site) {
-        context.tally().count(fault);
+        context.counters().count(fault);
         context.history()
-                .add(Event.at(context.agenda().nowNs(), site.member().name(), EventKind.FAULT)
+                .add(Event.at(context.scheduler().nowNs(), site.member().name(), EventKind.FAULT)
                         .word(Fault.KILLED));
     }
 

@@ -2,8 +2,8 @@ package io.fencegate.verification.simulator;
 
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.environment.FaultCounters;
 import io.fencegate.verification.simulator.plan.Plan;
-import io.fencegate.verification.simulator.world.FaultTally;
 
 /**
  * What was seen of one world.
@@ -17,4 +17,4 @@ import io.fencegate.verification.simulator.world.FaultTally;
  * @param findings of the checks that need more than the history, and were made during the run
  */
 public record Outcome(
-        Plan plan, History history, FaultTally faults, long virtualNs, String broken, Findings findings) {}
+        Plan plan, History history, FaultCounters faults, long virtualNs, String broken, Findings findings) {}

@@ -5,17 +5,17 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.replica.VolumeSnapshot;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ import java.util.List;
  *
  * <p>One thread.
  */
-record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance, FaultTally tally, History history)
+record ReplicatedDeployment(ReplicaCluster cluster, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
         implements Deployment {
     private static final long SUCCESSOR_SERVES_MAX_NS = 1_500_000_000L;
     private static final long LAG_AFTER_NS = 1_500_000_000L;
@@ -57,7 +57,7 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
             case ISOLATE_LEADER -> cluster.links().isolate(leader.id(), amount);
             case MUTE_LEADER -> cluster.links().mute(leader.id(), amount);
             case MUTE_SUCCESSOR ->
-                cluster.links().muteNextLeader(isVariant ? 0 : chance.between(1, SUCCESSOR_SERVES_MAX_NS), amount);
+                cluster.links().muteNextLeader(isVariant ? 0 : random.between(1, SUCCESSOR_SERVES_MAX_NS), amount);
             case SPLIT_MEMBERS -> cluster.links().split(amount);
             case SNAPSHOT_MEMBERS -> cluster.snapshotAndPurge();
             case STALL_LOG -> leader.stallLog(amount);
@@ -105,24 +105,24 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
 
     void kill(final SimulatedMember member, final boolean isPowerLost, final long downNs) {
         if (member.isUp()) {
-            tally.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
-            history.add(Event.at(agenda.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
+            counters.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
+            history.add(Event.at(scheduler.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
             member.kill();
             if (isPowerLost) {
                 member.losePower();
             }
-            agenda.after(downNs, member::start);
+            scheduler.after(downNs, member::start);
         }
     }
 
     private void killAll(final boolean isPowerLost, final long downMaxNs) {
-        tally.count(FaultKind.ALL_MEMBERS_KILLED);
-        cluster.members().forEach(member -> kill(member, isPowerLost, chance.between(0, downMaxNs)));
+        counters.count(FaultKind.ALL_MEMBERS_KILLED);
+        cluster.members().forEach(member -> kill(member, isPowerLost, random.between(0, downMaxNs)));
     }
 
     private void wipe(final SimulatedMember member, final long downNs) {
         if (cluster.mayLose(member)) {
-            tally.count(FaultKind.MEMBER_WIPED);
+            counters.count(FaultKind.MEMBER_WIPED);
             kill(member, false, downNs);
             member.wipe();
         }
@@ -133,10 +133,10 @@ record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance
         final List<SimulatedMember> members = cluster.members();
         final SimulatedMember member = members.get((leader.id() + 1) % members.size());
         final VolumeSnapshot snapshot = cluster.snapshotVolume(member);
-        agenda.after(LAG_AFTER_NS, () -> cluster.links().isolate((leader.id() + 2) % members.size(), LAG_NS));
-        agenda.after(LAG_AFTER_NS + LAG_NS, () -> {
+        scheduler.after(LAG_AFTER_NS, () -> cluster.links().isolate((leader.id() + 2) % members.size(), LAG_NS));
+        scheduler.after(LAG_AFTER_NS + LAG_NS, () -> {
             if (cluster.mayPutBack(member, snapshot)) {
-                tally.count(FaultKind.MEMBER_ROLLED_BACK);
+                counters.count(FaultKind.MEMBER_ROLLED_BACK);
                 kill(leader, false, leaderDownNs);
                 kill(member, false, 0);
                 member.attach(snapshot, true);

@@ -9,13 +9,13 @@ import io.fencegate.verification.simulator.checkin.SiteContext;
 import io.fencegate.verification.simulator.checkin.SiteDirectory;
 import io.fencegate.verification.simulator.disk.JournalContents;
 import io.fencegate.verification.simulator.disk.SimulatedDisk;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,22 +29,22 @@ final class RollbackDeployment implements Deployment {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final SiteContext context;
-    private final Chance chance;
+    private final SeededRandom random;
     private final List<Site> sites;
     private final List<SiteDirectory> snapshots = new ArrayList<>();
     private Site wanted;
     private boolean isHealed;
 
-    RollbackDeployment(final SiteContext context, final Chance chance) {
+    RollbackDeployment(final SiteContext context, final SeededRandom random) {
         this.context = context;
-        this.chance = chance;
+        this.random = random;
         // Two hosts with the same settings may have the same location.
-        final String location = chance.once(50) ? "first" : "second";
+        final String location = random.once(50) ? "first" : "second";
         sites = List.of(
-                new Site("gateway", "first", context, chance.of("first"), this::onRefused),
-                new Site("gateway2", location, context, chance.of("second"), this::onRefused));
+                new Site("gateway", "first", context, random.of("first"), this::onRefused),
+                new Site("gateway2", location, context, random.of("second"), this::onRefused));
         wanted = sites.get(0);
-        wanted.use(new SiteDirectory(new SimulatedDisk(chance.bits())));
+        wanted.use(new SiteDirectory(new SimulatedDisk(random.bits())));
     }
 
     @Override
@@ -72,7 +72,7 @@ final class RollbackDeployment implements Deployment {
         final Site site = siteOf(stimulus);
         switch (stimulus.kind()) {
             case KILL_GATEWAY, POWER_LOSS, KILL_GATEWAY_MIDWAY ->
-                new SingleDeployment(site.gateway(), context.agenda(), chance, context.tally(), context.history())
+                new SingleDeployment(site.gateway(), context.scheduler(), random, context.counters(), context.history())
                         .inject(stimulus);
             case STOP_GATEWAY -> site.restart(stimulus.amount());
             case CUT_CHECK_INS -> cutCheckIns(site, stimulus);
@@ -89,32 +89,32 @@ final class RollbackDeployment implements Deployment {
             case ROLL_BACK ->
                 snapshot == null ? wanted : replace(wanted, snapshot.snapshot(), FaultKind.DIRECTORY_ROLLED_BACK);
             case COPY_DIRECTORY -> {
-                final SiteDirectory source = snapshot == null || chance.once(60) ? wanted.directory() : snapshot;
+                final SiteDirectory source = snapshot == null || random.once(60) ? wanted.directory() : snapshot;
                 yield replace(other(), source.snapshot(), FaultKind.DIRECTORY_COPIED);
             }
             case RESURRECT -> resurrect();
-            case RESTORE -> restore(chance.once(20) ? null : snapshot);
+            case RESTORE -> restore(random.once(20) ? null : snapshot);
             case DECLARE_INTACT -> declareIntact(siteOf(stimulus));
             default -> throw new IllegalStateException("kind=" + stimulus.kind());
         };
         if (site != wanted
-                && (stimulus.kind() == StimulusKind.RESTORE || site.directory() != null && chance.once(30))) {
-            if (chance.once(40)) {
+                && (stimulus.kind() == StimulusKind.RESTORE || site.directory() != null && random.once(30))) {
+            if (random.once(40)) {
                 wanted.kill();
             }
             wanted = site;
         }
-        if (stimulus.kind() == StimulusKind.ROLL_BACK && chance.once(20)) {
-            context.agenda().after(stimulus.amount(), () -> declareIntact(site));
+        if (stimulus.kind() == StimulusKind.ROLL_BACK && random.once(20)) {
+            context.scheduler().after(stimulus.amount(), () -> declareIntact(site));
         } else {
-            context.agenda().after(stimulus.amount(), site::start);
+            context.scheduler().after(stimulus.amount(), site::start);
         }
     }
 
     private Site replace(final Site site, final SiteDirectory directory, final FaultKind fault) {
-        context.tally().count(fault);
+        context.counters().count(fault);
         context.history()
-                .add(Event.at(context.agenda().nowNs(), site.gateway().name(), EventKind.FAULT)
+                .add(Event.at(context.scheduler().nowNs(), site.gateway().name(), EventKind.FAULT)
                         .word(fault.name()));
         site.use(directory);
         return site;
@@ -122,30 +122,30 @@ final class RollbackDeployment implements Deployment {
 
     private Site resurrect() {
         if (other().directory() != null && !other().isServing()) {
-            context.tally().count(FaultKind.DIRECTORY_RESURRECTED);
+            context.counters().count(FaultKind.DIRECTORY_RESURRECTED);
         }
         return other();
     }
 
     private Site restore(final SiteDirectory backup) {
-        final Site site = chance.once(60) ? other() : wanted;
+        final Site site = random.once(60) ? other() : wanted;
         return backup == null
                 ? replace(
-                        site, new SiteDirectory(new SimulatedDisk(chance.bits())).restored(), FaultKind.DIRECTORY_LOST)
+                        site, new SiteDirectory(new SimulatedDisk(random.bits())).restored(), FaultKind.DIRECTORY_LOST)
                 : replace(site, backup.restored(), FaultKind.DIRECTORY_RESTORED);
     }
 
     private Site declareIntact(final Site site) {
-        context.tally().count(FaultKind.DECLARED_INTACT);
+        context.counters().count(FaultKind.DECLARED_INTACT);
         site.declareIntact();
         return site;
     }
 
     /** Half of the cuts let requests through, and hold back only the responses. */
     private void cutCheckIns(final Site site, final Stimulus stimulus) {
-        context.tally().count(FaultKind.CUT_OFF);
+        context.counters().count(FaultKind.CUT_OFF);
         context.history()
-                .add(Event.at(context.agenda().nowNs(), site.client().name(), EventKind.FAULT)
+                .add(Event.at(context.scheduler().nowNs(), site.client().name(), EventKind.FAULT)
                         .word(Fault.PARTITIONED));
         for (final Actor node : context.nodes().get()) {
             context.network().cut(node, site.client(), stimulus.amount());
@@ -157,9 +157,9 @@ final class RollbackDeployment implements Deployment {
 
     private void onRefused(final Site site) {
         if (!isHealed) {
-            context.agenda().after(chance.between(SECOND_NS, 3 * SECOND_NS), site::start);
+            context.scheduler().after(random.between(SECOND_NS, 3 * SECOND_NS), site::start);
         }
-        context.agenda().after(chance.between(0, isHealed ? SECOND_NS : 10 * SECOND_NS), () -> {
+        context.scheduler().after(random.between(0, isHealed ? SECOND_NS : 10 * SECOND_NS), () -> {
             if (site == wanted) {
                 site.followAdvice();
             }

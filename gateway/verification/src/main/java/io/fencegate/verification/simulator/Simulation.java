@@ -13,29 +13,29 @@ import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.checkin.CheckInChecker;
 import io.fencegate.verification.simulator.checkin.SiteContext;
-import io.fencegate.verification.simulator.client.ClientWorld;
+import io.fencegate.verification.simulator.client.ClientContext;
 import io.fencegate.verification.simulator.client.InitClient;
+import io.fencegate.verification.simulator.client.Intruder;
 import io.fencegate.verification.simulator.client.KeyOperator;
 import io.fencegate.verification.simulator.client.LogTask;
 import io.fencegate.verification.simulator.client.RegistryChecker;
 import io.fencegate.verification.simulator.client.SimulatedClient;
-import io.fencegate.verification.simulator.client.Stranger;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.KeyFile;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
 import io.fencegate.verification.simulator.plan.Plan;
+import io.fencegate.verification.simulator.plan.RunSettings;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
-import io.fencegate.verification.simulator.plan.WorldSettings;
 import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
-import io.fencegate.verification.simulator.world.KeyFile;
-import io.fencegate.verification.simulator.world.Network;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -67,75 +67,75 @@ public final class Simulation {
     private static final int SETTLE_STEPS_MAX = 60;
 
     private final Plan plan;
-    private final WorldSettings settings;
-    private final Chance chance;
-    private final Chance releaseDelays;
-    private final Agenda agenda = new Agenda();
-    private final FaultTally tally = new FaultTally();
+    private final RunSettings settings;
+    private final SeededRandom random;
+    private final SeededRandom releaseDelays;
+    private final Scheduler scheduler = new Scheduler();
+    private final FaultCounters counters = new FaultCounters();
     private final Findings findings = new Findings();
     private final History history;
     private final Network network;
     private final Deployment gateway;
     private final SimulatedCluster cluster;
-    private final ClientWorld clientWorld;
+    private final ClientContext clientContext;
     private final List<SimulatedClient> clients = new ArrayList<>();
-    private final Stranger stranger;
+    private final Intruder intruder;
     private final KeyOperator operator;
-    private final RegistryChecker registry = new RegistryChecker(tally);
+    private final RegistryChecker registry = new RegistryChecker(counters);
     private final List<InitClient> inits = new ArrayList<>();
     private int processes;
 
     private Simulation(final Plan plan) {
         this.plan = plan;
         settings = plan.settings();
-        chance = new Chance(plan.seed()).of("world");
-        releaseDelays = chance.of("release delays");
+        random = new SeededRandom(plan.seed()).of("world");
+        releaseDelays = random.of("release delays");
         final boolean isReplayed = plan.has(StimulusKind.REPLAY);
         history = new History(settings.header(isReplayed));
-        network = new Network(agenda, settings.network(), chance.of("network"), tally);
+        network = new Network(scheduler, settings.network(), random.of("network"), counters);
         final KeyFile keys = new KeyFile(settings.gateway().keys().read());
         gateway = deploy(settings.gateway().with(keys::live));
         cluster = new SimulatedCluster(
-                agenda, network, settings.cluster().with(keys::all), chance.of("cluster"), tally, history);
-        clientWorld = new ClientWorld(
-                agenda,
+                scheduler, network, settings.cluster().with(keys::all), random.of("cluster"), counters, history);
+        clientContext = new ClientContext(
+                scheduler,
                 network,
                 cluster.nodes(),
                 gateway.processes(),
                 history,
-                tally,
+                counters,
                 settings.times(),
                 WRITE_TIMEOUT_NS,
                 plan.hasLogs());
-        stranger = new Stranger(clientWorld, chance.of("stranger"));
-        operator = new KeyOperator(clientWorld, keys, this::onKeysChanged, chance.of("operator"));
+        intruder = new Intruder(clientContext, random.of("stranger"));
+        operator = new KeyOperator(clientContext, keys, this::onKeysChanged, random.of("operator"));
         if (plan.has(StimulusKind.INIT)) {
             for (int i = 0; i < INIT_CLIENTS; i++) {
-                inits.add(new InitClient("init" + i, clientWorld, registry, chance.of("init" + i)));
+                inits.add(new InitClient("init" + i, clientContext, registry, random.of("init" + i)));
             }
         }
     }
 
     private Deployment deploy(final GatewaySettings ofGateway) {
-        final Chance own = chance.of("gateway");
+        final SeededRandom own = random.of("gateway");
         final SiteContext sites = new SiteContext(
-                agenda, network, this::nodes, settings, new CheckInChecker(agenda, tally, findings), tally, history);
+                scheduler, network, this::nodes, settings, new CheckInChecker(scheduler, counters, findings), counters, history);
         if (settings.replicas().isReplicated()) {
             final ReplicaCluster members =
-                    new ReplicaCluster(agenda, network, settings.replicas(), ofGateway, own, tally, history);
+                    new ReplicaCluster(scheduler, network, settings.replicas(), ofGateway, own, counters, history);
             if (plan.has(StimulusKind.UPGRADE_MEMBERS)) {
                 members.members().forEach(SimulatedMember::startUnnumbered);
             }
-            final ReplicatedDeployment replicated = new ReplicatedDeployment(members, agenda, chance, tally, history);
+            final ReplicatedDeployment replicated = new ReplicatedDeployment(members, scheduler, random, counters, history);
             return settings.cluster().hasCheckIns()
-                    ? new MemberRollbackDeployment(replicated, sites, chance.of("sites"))
+                    ? new MemberRollbackDeployment(replicated, sites, random.of("sites"))
                     : replicated;
         }
         if (settings.cluster().hasCheckIns()) {
             return new RollbackDeployment(sites, own);
         }
-        final SimulatedGateway single = new SimulatedGateway(agenda, ofGateway, own, tally, history);
-        return new SingleDeployment(single, agenda, chance, tally, history);
+        final SimulatedGateway single = new SimulatedGateway(scheduler, ofGateway, own, counters, history);
+        return new SingleDeployment(single, scheduler, random, counters, history);
     }
 
     /**
@@ -158,7 +158,7 @@ public final class Simulation {
         try {
             live();
         } catch (final RuntimeException escaped) {
-            return new Outcome(plan, history, tally, agenda.nowNs(), "an exception escaped: " + escaped, findings);
+            return new Outcome(plan, history, counters, scheduler.nowNs(), "an exception escaped: " + escaped, findings);
         }
         String broken = brokenState();
         if (gateway.failure() == null && gateway.unsettled() == null) {
@@ -168,39 +168,39 @@ public final class Simulation {
                 broken = "nobody can read the journal to its end: " + corrupt.getMessage();
             }
         }
-        return new Outcome(plan, history, tally, agenda.nowNs(), broken, findings);
+        return new Outcome(plan, history, counters, scheduler.nowNs(), broken, findings);
     }
 
     private void live() {
         gateway.start();
-        stranger.start();
+        intruder.start();
         operator.start();
         inits.forEach(Actor::start);
-        cluster.eavesdrop(stranger::overhear);
+        cluster.eavesdrop(intruder::overhear);
         for (int i = 0; i < settings.clients(); i++) {
             clients.add(newClient());
         }
         for (final Stimulus stimulus : plan.stimuli()) {
-            agenda.at(stimulus.atNs(), () -> carryOut(stimulus));
+            scheduler.at(stimulus.atNs(), () -> carryOut(stimulus));
         }
-        agenda.runUntil(plan.endNs());
+        scheduler.runUntil(plan.endNs());
         heal();
-        agenda.runUntil(plan.endNs() + PROBE_NS);
+        scheduler.runUntil(plan.endNs() + PROBE_NS);
         probe();
-        agenda.runUntil(plan.endNs() + HEALED_NS);
+        scheduler.runUntil(plan.endNs() + HEALED_NS);
         for (int step = 0; step < SETTLE_STEPS_MAX && gateway.unsettled() != null; step++) {
             // A member notices that its journal's tail has diverged only when the log reaches the tail's end.
-            stranger.writeWithoutOpen();
-            agenda.runUntil(agenda.nowNs() + SETTLE_STEP_NS);
+            intruder.writeWithoutOpen();
+            scheduler.runUntil(scheduler.nowNs() + SETTLE_STEP_NS);
         }
     }
 
     private SimulatedClient newClient() {
         final String name = String.valueOf((char) ('A' + processes % 26)) + (processes < 26 ? "" : processes / 26);
-        final Chance ofClient = chance.of("client" + processes);
+        final SeededRandom ofClient = random.of("client" + processes);
         processes++;
         final SimulatedClient client =
-                new SimulatedClient(name, clientWorld, ofClient, ofClient.once(settings.zombiePercent()));
+                new SimulatedClient(name, clientContext, ofClient, ofClient.once(settings.zombiePercent()));
         client.start();
         return client;
     }
@@ -212,7 +212,7 @@ public final class Simulation {
         gateway.heal();
         clients.forEach(Actor::resume);
         operator.settle();
-        history.add(Event.at(agenda.nowNs(), "world", EventKind.HEALED));
+        history.add(Event.at(scheduler.nowNs(), "world", EventKind.HEALED));
     }
 
     /** Everything is well again: whoever asks gets an answer, and whoever is granted a lease can write. */
@@ -224,7 +224,7 @@ public final class Simulation {
             clients.add(prober);
             prober.acquire(resource, settings.ttlMs(), PROBE_WAIT_MS);
             for (long second = 1; second < 20; second++) {
-                agenda.after(second * 1_000_000_000L, () -> prober.write(resource, 1));
+                scheduler.after(second * 1_000_000_000L, () -> prober.write(resource, 1));
             }
         }
         for (final SimulatedClient client : clients) {
@@ -253,7 +253,7 @@ public final class Simulation {
             case REVOKE -> revoke(client, resource);
             case SHARE_TICKET -> shareTicket(stimulus, client, resource);
             case TAKE_OVER -> takeOver(resource, amount % 2 == 0, amount * TAKE_OVER_UNIT_NS);
-            case REPLAY -> stranger.replay(gateway.overheard());
+            case REPLAY -> intruder.replay(gateway.overheard());
             case FORGE -> forge(resource, amount % 2 == 0);
             case CRASH_CLIENT -> crash(stimulus.who() % clients.size());
             case PAUSE_CLIENT -> pause(client, amount);
@@ -292,7 +292,7 @@ public final class Simulation {
     private void rebuildSequencer() {
         if (gateway.maySequencerBeLost()) {
             cluster.rebuildWithDelay(settings.ttlMs() + 1);
-            checkHolders(agenda.nowNs() + HOLDERS_CHECKED_NS);
+            checkHolders(scheduler.nowNs() + HOLDERS_CHECKED_NS);
         }
     }
 
@@ -309,8 +309,8 @@ public final class Simulation {
                     holders.size() <= 1,
                     () -> "two clients hold one lease after a rebuild: resource=" + resource + " clients=" + holders);
         }
-        if (agenda.nowNs() < untilNs) {
-            agenda.after(BURST_INTERVAL_NS, () -> checkHolders(untilNs));
+        if (scheduler.nowNs() < untilNs) {
+            scheduler.after(BURST_INTERVAL_NS, () -> checkHolders(untilNs));
         }
     }
 
@@ -331,13 +331,13 @@ public final class Simulation {
             }
         }
         if (rounds > 1) {
-            agenda.after(BURST_INTERVAL_NS, () -> burst(rounds - 1));
+            scheduler.after(BURST_INTERVAL_NS, () -> burst(rounds - 1));
         }
     }
 
     /** A gateway looks for keys once a second. */
     private void onKeysChanged() {
-        agenda.after(chance.between(0, KEYS_LOOKED_FOR_NS), gateway::lookForKeys);
+        scheduler.after(random.between(0, KEYS_LOOKED_FOR_NS), gateway::lookForKeys);
     }
 
     private List<Actor> nodes() {
@@ -375,7 +375,7 @@ public final class Simulation {
     /** Always by the same client, who knows the limits from the time before. */
     private void changeLimit(final int which, final long amount) {
         final LeaseLimit limit = LeaseLimit.values()[which % LeaseLimit.values().length];
-        clients.get(0).operator().changeLimit(limit, WorldSettings.valueOf(limit, amount));
+        clients.get(0).operator().changeLimit(limit, RunSettings.valueOf(limit, amount));
     }
 
     private void shareTicket(final Stimulus stimulus, final SimulatedClient from, final String resource) {
@@ -412,14 +412,14 @@ public final class Simulation {
             return;
         }
         if (!isAtOnce) {
-            stranger.lurk();
+            intruder.lurk();
             return;
         }
         Grant known = null;
         for (final SimulatedClient client : clients) {
             known = client.grant(resource) == null ? known : client.grant(resource);
         }
-        stranger.forge(resource, known);
+        intruder.forge(resource, known);
     }
 
     /** Clocks of nodes tell the time of the day, and jump both ways; those of gateway and clients only ever rise. */
@@ -429,21 +429,21 @@ public final class Simulation {
         if (amountMs < 0 || stimulus.resource() % 2 == 0) {
             cluster.shiftClock(stimulus.who() % settings.cluster().nodes(), amountMs);
         } else {
-            tally.count(FaultKind.CLOCK_AHEAD);
+            counters.count(FaultKind.CLOCK_AHEAD);
             riser.advanceClock(amountMs * 1_000_000L);
         }
     }
 
     private void crash(final int index) {
         final SimulatedClient client = clients.get(index);
-        tally.count(FaultKind.CLIENT_KILLED);
+        counters.count(FaultKind.CLIENT_KILLED);
         client.kill();
         clients.set(index, newClient());
     }
 
     private void pause(final Actor actor, final long durationNs) {
-        tally.count(FaultKind.PAUSED);
-        history.add(Event.at(agenda.nowNs(), actor.name(), EventKind.FAULT).word(Fault.PAUSED));
+        counters.count(FaultKind.PAUSED);
+        history.add(Event.at(scheduler.nowNs(), actor.name(), EventKind.FAULT).word(Fault.PAUSED));
         actor.pause(durationNs);
     }
 
@@ -464,17 +464,17 @@ public final class Simulation {
             return;
         }
         if (stimulus.kind() == StimulusKind.CUT) {
-            tally.count(FaultKind.CUT_ONE_WAY);
+            counters.count(FaultKind.CUT_ONE_WAY);
             network.cut(from, to, stimulus.amount());
         } else {
-            tally.count(FaultKind.LIMPED);
+            counters.count(FaultKind.LIMPED);
             network.limp(from, to, stimulus.amount());
         }
     }
 
     private void cutOff(final Actor actor, final long durationNs) {
-        tally.count(FaultKind.CUT_OFF);
-        history.add(Event.at(agenda.nowNs(), actor.name(), EventKind.FAULT).word(Fault.PARTITIONED));
+        counters.count(FaultKind.CUT_OFF);
+        history.add(Event.at(scheduler.nowNs(), actor.name(), EventKind.FAULT).word(Fault.PARTITIONED));
         for (final Actor other : processes()) {
             if (other != actor) {
                 network.cut(actor, other, durationNs);
@@ -510,13 +510,13 @@ public final class Simulation {
                         record.handle(),
                         record.bytes()
                                 .getStringWithoutLengthUtf8(0, record.bytes().capacity()));
-                history.add(Event.at(agenda.nowNs(), "journal", EventKind.JOURNALED_FENCE)
+                history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNALED_FENCE)
                         .resource(names.get(record.handle()))
                         .clientId(record.clientId())
                         .token(record.token())
                         .record(record.generation(), record.position()));
             } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
-                history.add(Event.at(agenda.nowNs(), "journal", EventKind.JOURNALED_WRITE)
+                history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNALED_WRITE)
                         .resource(names.get(record.handle()))
                         .token(record.token())
                         .sequence(record.sequence())
@@ -524,6 +524,6 @@ public final class Simulation {
                         .record(record.generation(), record.position()));
             }
         });
-        history.add(Event.at(agenda.nowNs(), "journal", EventKind.JOURNAL_READ));
+        history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNAL_READ));
     }
 }

@@ -6,19 +6,19 @@ import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.disk.JournalContents;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
 import java.util.List;
 
 /** Injects faults into a single gateway. One thread. */
-record SingleDeployment(SimulatedGateway gateway, Agenda agenda, Chance chance, FaultTally tally, History history)
+record SingleDeployment(SimulatedGateway gateway, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
         implements Deployment {
     @Override
     public List<? extends Actor> processes() {
@@ -77,20 +77,20 @@ record SingleDeployment(SimulatedGateway gateway, Agenda agenda, Chance chance, 
         if (!gateway.isUp()) {
             return;
         }
-        tally.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
-        history.add(Event.at(agenda.nowNs(), gateway.name(), EventKind.FAULT)
+        counters.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
+        history.add(Event.at(scheduler.nowNs(), gateway.name(), EventKind.FAULT)
                 .word(isPowerLost ? Fault.POWER_LOST : Fault.KILLED));
         gateway.kill();
         if (isPowerLost) {
-            gateway.disk().losePower(chance);
+            gateway.disk().losePower(random);
         }
-        agenda.after(downNs, gateway::start);
+        scheduler.after(downNs, gateway::start);
     }
 
     private void loseDirectory(final long downNs) {
-        history.add(Event.at(agenda.nowNs(), gateway.name(), EventKind.FAULT).word(Fault.DIRECTORY_LOST));
+        history.add(Event.at(scheduler.nowNs(), gateway.name(), EventKind.FAULT).word(Fault.DIRECTORY_LOST));
         gateway.kill();
-        tally.count(gateway.loseDirectory() ? FaultKind.DIRECTORY_RESTORED : FaultKind.DIRECTORY_LOST);
-        agenda.after(downNs, gateway::start);
+        counters.count(gateway.loseDirectory() ? FaultKind.DIRECTORY_RESTORED : FaultKind.DIRECTORY_LOST);
+        scheduler.after(downNs, gateway::start);
     }
 }

@@ -1,7 +1,7 @@
 package io.fencegate.verification.amnesia;
 
-import static io.fencegate.verification.amnesia.World.bytes;
-import static io.fencegate.verification.amnesia.World.text;
+import static io.fencegate.verification.amnesia.RealDeployment.bytes;
+import static io.fencegate.verification.amnesia.RealDeployment.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -64,8 +64,8 @@ class AmnesiaTest {
 
     @Test
     void anInterruptedHealLeavesTheCallerWithTheLeaseAndEndsTheOldKeeper() {
-        try (World world = wiped(World.KEYS)) {
-            final FencegateClient client = world.client();
+        try (RealDeployment system = wiped(RealDeployment.KEYS)) {
+            final FencegateClient client = system.client();
             final Lease lease = client.acquire("orders", TTL, Duration.ZERO);
             final FencedException fenced = assertThrows(FencedException.class, () -> client.open(lease.grant()));
             final LeaseKeeper keeper = client.keep(lease, new LeaseListener() {
@@ -91,9 +91,9 @@ class AmnesiaTest {
 
     @Test
     void aClientThatWasPausedPastItsLeaseDoesNotHealIt() {
-        try (World world = wiped(World.KEYS)) {
-            final FencegateClient paused = world.client();
-            final FencegateClient holder = world.client();
+        try (RealDeployment system = wiped(RealDeployment.KEYS)) {
+            final FencegateClient paused = system.client();
+            final FencegateClient holder = system.client();
             final Lease lost = paused.acquire("orders", SHORT, Duration.ZERO);
             final Lease lease = holder.acquire("orders", TTL, TTL);
             final FencedWriter writer = holder.openOrHeal(lease.grant());
@@ -112,8 +112,8 @@ class AmnesiaTest {
 
     @Test
     void aClientWhoseLeaseEndedWhileNobodyElseWantedItDoesNotHealItEither() {
-        try (World world = wiped(World.KEYS)) {
-            final FencegateClient client = world.client();
+        try (RealDeployment system = wiped(RealDeployment.KEYS)) {
+            final FencegateClient client = system.client();
             final Lease lease = client.acquire("orders", TTL, Duration.ZERO);
             final FencedException fenced = assertThrows(FencedException.class, () -> client.open(lease.grant()));
             client.release(lease.grant());
@@ -126,12 +126,12 @@ class AmnesiaTest {
 
     @Test
     void twoHoldersOfOneTokenAreToldApartAndTheLivingOneHealsAsAnAgent() {
-        try (World world = new World(1, directory, World.KEYS)) {
-            final FencegateClient ann = world.client();
+        try (RealDeployment system = new RealDeployment(1, directory, RealDeployment.KEYS)) {
+            final FencegateClient ann = system.client();
             final Lease earlier = ann.acquire("orders", TTL, Duration.ZERO);
             ann.open(earlier.grant()).close();
-            world.nodes.wipeAll();
-            final FencegateClient bob = world.client();
+            system.nodes.wipeAll();
+            final FencegateClient bob = system.client();
             final Lease lease = bob.acquire("orders", TTL, Duration.ZERO);
             assertEquals(earlier.token(), lease.token());
             final NotOwnerException fenced = assertThrows(NotOwnerException.class, () -> bob.open(lease.grant()));
@@ -160,8 +160,8 @@ class AmnesiaTest {
 
     @Test
     void withoutAKeyNothingIsProvenAndAnOperatorRaisesTheFloor() {
-        try (World world = wiped(World.NO_KEYS)) {
-            final FencegateClient bob = world.client();
+        try (RealDeployment system = wiped(RealDeployment.NO_KEYS)) {
+            final FencegateClient bob = system.client();
             final Lease lease = bob.acquire("orders", TTL, Duration.ZERO);
 
             final StaleTokenException stale =
@@ -171,7 +171,7 @@ class AmnesiaTest {
             assertEquals(LeaseVerdict.BAD_SEAL, why.verdict());
             assertEquals(lease.token(), bob.describe("orders").token(), "the lease stands");
 
-            final FencegateClient operator = world.client();
+            final FencegateClient operator = system.client();
             final Floor raised = operator.healer().raiseFloor(stale.fenceToken());
             assertEquals(new Floor(true, 1 << 16), raised);
             assertEquals(new Floor(false, 1 << 16), operator.healer().raiseFloor(stale.fenceToken()));
@@ -183,14 +183,14 @@ class AmnesiaTest {
     }
 
     /** A world whose gateway has seen a token of an earlier life for {@code orders}, and whose sequencer was wiped. */
-    private World wiped(final SealKey.Source keys) {
-        final World world = new World(1, directory, keys);
-        final FencegateClient ann = world.client();
+    private RealDeployment wiped(final SealKey.Source keys) {
+        final RealDeployment system = new RealDeployment(1, directory, keys);
+        final FencegateClient ann = system.client();
         for (int i = 0; i < 4; i++) {
             ann.acquire("earlier/" + i, TTL, Duration.ZERO);
         }
         ann.open(ann.acquire("orders", TTL, Duration.ZERO).grant());
-        world.nodes.wipeAll();
-        return world;
+        system.nodes.wipeAll();
+        return system;
     }
 }

@@ -29,38 +29,38 @@ public final class LostGrant implements Function<String, List<String>> {
 
     @Override
     public List<String> apply(final String directory) {
-        try (World world = new World(3, Path.of(directory), World.KEYS)) {
-            final FencegateClient client = world.client();
+        try (RealDeployment system = new RealDeployment(3, Path.of(directory), RealDeployment.KEYS)) {
+            final FencegateClient client = system.client();
             acquire(client, "kept");
-            final int leader = world.nodes.awaitLeader();
+            final int leader = system.nodes.awaitLeader();
             final int[] followers = {(leader + 1) % 3, (leader + 2) % 3};
             for (final int follower : followers) {
-                world.nodes.stop(follower);
-                world.nodes.keepDisk(follower);
-                world.nodes.start(follower);
-                world.nodes.awaitApplied(follower);
+                system.nodes.stop(follower);
+                system.nodes.keepDisk(follower);
+                system.nodes.start(follower);
+                system.nodes.awaitApplied(follower);
             }
-            check(world.nodes.awaitLeader() == leader, "the term is still the same", "another leader");
+            check(system.nodes.awaitLeader() == leader, "the term is still the same", "another leader");
 
             final Lease lost = acquire(client, "lost");
             client.healer().raiseFloor(lost.token());
             final Lease lostAboveTheFloor = acquire(client, "lost, above the floor");
             check(lostAboveTheFloor.token() > lost.token(), "the floor was raised", describe(lostAboveTheFloor));
 
-            world.nodes.stopAll();
+            system.nodes.stopAll();
             for (final int follower : followers) {
-                world.nodes.setDiskBack(follower);
-                world.nodes.start(follower);
+                system.nodes.setDiskBack(follower);
+                system.nodes.start(follower);
             }
-            world.nodes.awaitLeader();
-            final FencegateClient later = world.client();
+            system.nodes.awaitLeader();
+            final FencegateClient later = system.client();
             check(later.describe("kept").isHeld(), "what was on the disks is known", "nobody holds it");
             check(!later.describe("lost").isHeld(), "the grant is lost", "it is held");
             final Lease next = acquire(later, "lost");
             check(next.token() > lost.token(), "the next token is above the lost one", describe(next));
 
-            world.nodes.start(leader);
-            world.nodes.awaitApplied(leader);
+            system.nodes.start(leader);
+            system.nodes.awaitApplied(leader);
             acquire(later, "behind the truncated log");
             later.healer().raiseFloor(lostAboveTheFloor.token());
             final Lease last = acquire(later, "lost, above the floor");

@@ -1,7 +1,7 @@
 package io.fencegate.verification.amnesia;
 
-import static io.fencegate.verification.amnesia.World.bytes;
-import static io.fencegate.verification.amnesia.World.text;
+import static io.fencegate.verification.amnesia.RealDeployment.bytes;
+import static io.fencegate.verification.amnesia.RealDeployment.text;
 
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -37,8 +37,8 @@ public final class WipedSequencer implements Function<String, List<String>> {
 
     @Override
     public List<String> apply(final String directory) {
-        try (World world = new World(3, Path.of(directory), World.KEYS)) {
-            final FencegateClient ann = world.client();
+        try (RealDeployment system = new RealDeployment(3, Path.of(directory), RealDeployment.KEYS)) {
+            final FencegateClient ann = system.client();
             ann.healer().raiseFloor(Token.of(HIGH_TERM, 1));
             for (int i = 0; i < GRANTS_BEFORE; i++) {
                 ann.acquire("earlier/" + i, TTL, Duration.ZERO);
@@ -49,9 +49,9 @@ public final class WipedSequencer implements Function<String, List<String>> {
             final Lease other = ann.acquire("invoices", TTL, Duration.ZERO);
             ann.open(other.grant()).close();
 
-            world.nodes.wipeAll();
+            system.nodes.wipeAll();
 
-            final FencegateClient bob = world.client();
+            final FencegateClient bob = system.client();
             final Lease lease = bob.acquire("orders", TTL, Duration.ZERO);
             check(lease.token() < earlier.token(), "terms and serials begin again", Token.describe(lease.token()));
             heal(bob, lease, earlier);

@@ -24,7 +24,7 @@ class LegalHistoriesTest {
     void noFalseAlarm() {
         final Map<Property, Long> checked = new EnumMap<>(Property.class);
         for (long seed = 0; seed < SEEDS; seed++) {
-            final Findings findings = Properties.check(new PlainWorld(seed).run(STEPS));
+            final Findings findings = Properties.check(new ReferenceSystem(seed).run(STEPS));
             assertEquals(List.of(), findings.violations(), "seed=" + seed);
             for (final Property property : Property.values()) {
                 checked.merge(property, findings.checkedCount(property), Long::sum);
@@ -47,7 +47,7 @@ class LegalHistoriesTest {
     void everySmallHistoryHasAnOrder() {
         int found = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
-            final History history = new PlainWorld(seed).run(STEPS_SMALL);
+            final History history = new ReferenceSystem(seed).run(STEPS_SMALL);
             final Linearization order = Linearizability.of(history, "orders");
             assertNull(order.violation(), "seed=" + seed);
             found += order.outcome() == Linearization.Outcome.FOUND ? 1 : 0;

@@ -4,8 +4,8 @@ import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.plan.RollbackPlans;
-import io.fencegate.verification.simulator.seeds.BreachReport;
-import io.fencegate.verification.simulator.seeds.Judgement;
+import io.fencegate.verification.simulator.seeds.CheckedRun;
+import io.fencegate.verification.simulator.seeds.FailureReport;
 import io.fencegate.verification.simulator.seeds.Shrinker;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -37,23 +37,23 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
 
     @Override
     public List<String> apply(final Long seed, final String question) {
-        final Judgement judgement = Judgement.of(planOf(seed, question));
-        if (judgement.breach() == null) {
+        final CheckedRun checked = CheckedRun.of(planOf(seed, question));
+        if (checked.failure() == null) {
             return List.of();
         }
-        final String property = judgement.breach().property();
-        final String sentence = judgement.breach().sentence();
+        final String property = checked.failure().property();
+        final String sentence = checked.failure().sentence();
         return switch (question.replace(REPLICATED, "").replace(ROLLBACKS, "")) {
             case JUDGE -> List.of(property, sentence);
-            case REPORT -> BreachReport.of(judgement);
+            case REPORT -> FailureReport.of(checked);
             case SHRINK -> {
-                final Judgement shrunk = Shrinker.shrink(judgement, SHRINK_RUNS_MAX);
+                final CheckedRun shrunk = Shrinker.shrink(checked, SHRINK_RUNS_MAX);
                 yield List.of(
                         property,
                         sentence,
-                        length(judgement),
+                        length(checked),
                         length(shrunk),
-                        shrunk.breach().property());
+                        shrunk.failure().property());
             }
             default -> throw new IllegalArgumentException("question=" + question);
         };
@@ -66,7 +66,7 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
         return question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }
 
-    private static String length(final Judgement judgement) {
-        return String.valueOf(judgement.outcome().plan().stimuli().size());
+    private static String length(final CheckedRun checked) {
+        return String.valueOf(checked.outcome().plan().stimuli().size());
     }
 }

@@ -31,9 +31,9 @@ class FlipsTest {
 
         assertEquals(List.of(), run.broken());
         assertEquals(EnumSet.allOf(Damage.Kind.class), run.outcomes().keySet());
-        final Set<Judge.Outcome> seen = new HashSet<>();
+        final Set<DamageChecker.Outcome> seen = new HashSet<>();
         run.outcomes().values().forEach(counts -> seen.addAll(counts.keySet()));
-        assertEquals(EnumSet.allOf(Judge.Outcome.class), seen);
+        assertEquals(EnumSet.allOf(DamageChecker.Outcome.class), seen);
     }
 
     @Test

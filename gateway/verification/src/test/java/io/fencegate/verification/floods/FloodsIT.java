@@ -49,8 +49,8 @@ class FloodsIT {
     void aFloodIsRefusedByNameAndLeavesTheNeighbourItsWritesAndTheJournalItsSpace() {
         final Map<Flood, FloodRow> rows = new EnumMap<>(Flood.class);
         final Optional<String> refusal;
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-floods-");
-                FloodedGateway gateway = new FloodedGateway(stage)) {
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-floods-");
+                FloodedGateway gateway = new FloodedGateway(deployment)) {
             refusal = lendCores(gateway);
             gateway.warmUp(FLOODS);
             for (final Flood flood : FLOODS) {

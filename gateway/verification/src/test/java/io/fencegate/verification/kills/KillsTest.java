@@ -44,8 +44,8 @@ class KillsTest {
     @MethodSource("durabilities")
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void whatWasAcknowledgedIsThereOnce(final String durability) {
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
-                GatewayHost host = new GatewayHost(stage, List.of("journal.durability=" + durability))) {
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
+                GatewayHost host = new GatewayHost(deployment, List.of("journal.durability=" + durability))) {
             final ComparisonResult result =
                     new CrashRounds(host, host::kill, SEED).survive(temporary.resolve("journal"), ROUNDS);
 
@@ -59,8 +59,8 @@ class KillsTest {
     @Tag("full")
     void aJournalThatLostItsEndIsFoundOut() {
         final Path journal = temporary.resolve("journal");
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
-                GatewayHost host = new GatewayHost(stage, List.of())) {
+        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
+                GatewayHost host = new GatewayHost(deployment, List.of())) {
             final Runnable killAndForget = () -> {
                 host.kill();
                 forgetTheEnd(journal);

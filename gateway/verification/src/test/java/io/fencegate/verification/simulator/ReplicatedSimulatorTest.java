@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
-import io.fencegate.verification.simulator.seeds.BreachReport;
-import io.fencegate.verification.simulator.seeds.Judgement;
+import io.fencegate.verification.simulator.seeds.CheckedRun;
+import io.fencegate.verification.simulator.seeds.FailureReport;
 import io.fencegate.verification.simulator.seeds.SeedRun;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,17 +37,17 @@ class ReplicatedSimulatorTest {
 
         assertTrue(
                 run.await(TIME_MAX_MS),
-                () -> "seeds run in time: " + run.tally().seeds());
-        assertNull(run.broken(), () -> String.join("\n", BreachReport.of(run.broken())));
-        assertEquals(SEEDS, run.tally().seeds());
+                () -> "seeds run in time: " + run.totals().seeds());
+        assertNull(run.broken(), () -> String.join("\n", FailureReport.of(run.broken())));
+        assertEquals(SEEDS, run.totals().seeds());
         for (final Property property : Property.values()) {
-            assertNotEquals(0, run.tally().checked(property), () -> "never checked: " + property);
+            assertNotEquals(0, run.totals().checked(property), () -> "never checked: " + property);
         }
         final Set<FaultKind> expected = FaultKind.of(true);
         // Fewer than one seed in a thousand reaches it; Replication.tla covers it.
         expected.remove(FaultKind.LOG_DIVERGED);
         for (final FaultKind fault : expected) {
-            assertNotEquals(0, run.tally().faults().of(fault), () -> "never happened: " + fault.text());
+            assertNotEquals(0, run.totals().faults().of(fault), () -> "never happened: " + fault.text());
         }
     }
 
@@ -57,7 +57,7 @@ class ReplicatedSimulatorTest {
         final Plan plan = ReplicatedPlans.of(4345);
 
         assertTrue(plan.settings().network().isDatagram());
-        assertNull(Judgement.of(plan).breach());
+        assertNull(CheckedRun.of(plan).failure());
     }
 
     @Test
@@ -75,9 +75,9 @@ class ReplicatedSimulatorTest {
         final Set<Integer> sizes = new HashSet<>();
         for (long seed = 1; seed <= 10; seed++) {
             final Plan plan = ReplicatedPlans.of(seed).with(List.of());
-            final Judgement judgement = Judgement.of(plan);
-            assertNull(judgement.breach(), "seed " + seed);
-            assertNotEquals(0, judgement.checked(Property.S5), "seed " + seed);
+            final CheckedRun checked = CheckedRun.of(plan);
+            assertNull(checked.failure(), "seed " + seed);
+            assertNotEquals(0, checked.checked(Property.S5), "seed " + seed);
             sizes.add(plan.settings().replicas().members());
         }
         assertEquals(Set.of(3, 5), sizes);

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.RollbackPlans;
-import io.fencegate.verification.simulator.seeds.BreachReport;
+import io.fencegate.verification.simulator.seeds.FailureReport;
 import io.fencegate.verification.simulator.seeds.SeedRun;
-import io.fencegate.verification.simulator.world.FaultKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,12 +33,12 @@ class RollbackSimulatorTest {
         final SeedRun run = new SeedRun(seed -> plan(seed, isReplicated), 1, seeds);
         run.start(Runtime.getRuntime().availableProcessors());
 
-        assertTrue(run.await(TIME_MAX_MS), () -> "seeds in time: " + run.tally().seeds());
-        assertNull(run.broken(), () -> String.join("\n", BreachReport.of(run.broken())));
-        assertEquals(seeds, run.tally().seeds());
-        assertNotEquals(0, run.tally().checked(Property.S3));
+        assertTrue(run.await(TIME_MAX_MS), () -> "seeds in time: " + run.totals().seeds());
+        assertNull(run.broken(), () -> String.join("\n", FailureReport.of(run.broken())));
+        assertEquals(seeds, run.totals().seeds());
+        assertNotEquals(0, run.totals().checked(Property.S3));
         for (final FaultKind fault : FaultKind.ofRollbacks(isReplicated)) {
-            assertNotEquals(0, run.tally().faults().of(fault), () -> "never happened: " + fault.text());
+            assertNotEquals(0, run.totals().faults().of(fault), () -> "never happened: " + fault.text());
         }
     }
 

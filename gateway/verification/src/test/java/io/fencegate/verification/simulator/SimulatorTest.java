@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.history.Event;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.Plan;
-import io.fencegate.verification.simulator.seeds.BreachReport;
-import io.fencegate.verification.simulator.seeds.Judgement;
+import io.fencegate.verification.simulator.seeds.CheckedRun;
+import io.fencegate.verification.simulator.seeds.FailureReport;
 import io.fencegate.verification.simulator.seeds.SeedRun;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -28,20 +28,20 @@ class SimulatorTest {
 
     @Test
     @Timeout(300)
-    void everyPropertyHoldsInTheWorldsOfManySeeds() throws InterruptedException {
+    void everyPropertyHoldsForManySeeds() throws InterruptedException {
         final SeedRun run = new SeedRun(Plan::of, 1, SEEDS);
         run.start(Runtime.getRuntime().availableProcessors());
 
         assertTrue(
                 run.await(TIME_MAX_MS),
-                () -> "seeds judged in time: " + run.tally().seeds());
-        assertNull(run.broken(), () -> String.join("\n", BreachReport.of(run.broken())));
-        assertEquals(SEEDS, run.tally().seeds());
+                () -> "seeds judged in time: " + run.totals().seeds());
+        assertNull(run.broken(), () -> String.join("\n", FailureReport.of(run.broken())));
+        assertEquals(SEEDS, run.totals().seeds());
         for (final Property property : Property.values()) {
-            assertNotEquals(0, run.tally().checked(property), () -> "nothing was checked of " + property);
+            assertNotEquals(0, run.totals().checked(property), () -> "nothing was checked of " + property);
         }
         for (final FaultKind fault : FAULTS) {
-            assertNotEquals(0, run.tally().faults().of(fault), () -> "never happened: " + fault.text());
+            assertNotEquals(0, run.totals().faults().of(fault), () -> "never happened: " + fault.text());
         }
     }
 
@@ -55,18 +55,18 @@ class SimulatorTest {
     }
 
     @Test
-    void anotherSeedIsAnotherWorld() {
+    void anotherSeedGivesAnotherHistory() {
         assertNotEquals(
                 Simulation.run(Plan.of(1)).history().events(),
                 Simulation.run(Plan.of(2)).history().events());
     }
 
     @Test
-    void aWorldToWhichNothingIsDoneIsWell() {
+    void aRunWithoutStimuliPasses() {
         for (long seed = 1; seed <= 20; seed++) {
-            final Judgement judgement = Judgement.of(Plan.of(seed).with(List.of()));
-            assertNull(judgement.breach(), "seed " + seed);
-            assertNotEquals(0, judgement.checked(Property.L1), "seed " + seed);
+            final CheckedRun checked = CheckedRun.of(Plan.of(seed).with(List.of()));
+            assertNull(checked.failure(), "seed " + seed);
+            assertNotEquals(0, checked.checked(Property.L1), "seed " + seed);
         }
     }
 }

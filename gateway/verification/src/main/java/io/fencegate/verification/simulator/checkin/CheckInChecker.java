@@ -10,10 +10,10 @@ import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.Report;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import io.fencegate.verification.simulator.gateway.JournalSummary;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,8 +38,8 @@ public final class CheckInChecker {
     /** Two late check-ins of a killed server, after the one that was seen first, look like a live one's. */
     private static final int CHECK_INS_OF_LIVE = 3;
 
-    private final Agenda agenda;
-    private final FaultTally tally;
+    private final Scheduler scheduler;
+    private final FaultCounters counters;
     private final FenceChecker fences;
     private final List<Run> runs = new ArrayList<>();
     private boolean hasDirectoryFaults;
@@ -81,10 +81,10 @@ public final class CheckInChecker {
             FenceChecker.Past fences) {}
 
     /** Creates a checker that reads the sequencer's faults from the tally, and adds S3 to the findings. */
-    public CheckInChecker(final Agenda agenda, final FaultTally tally, final Findings findings) {
-        this.agenda = agenda;
-        this.tally = tally;
-        fences = new FenceChecker(tally, findings);
+    public CheckInChecker(final Scheduler scheduler, final FaultCounters counters, final Findings findings) {
+        this.scheduler = scheduler;
+        this.counters = counters;
+        fences = new FenceChecker(counters, findings);
     }
 
     /** {@return a description of the first violation of another property than S3, or null} */
@@ -132,7 +132,7 @@ public final class CheckInChecker {
         return new Call(
                 run,
                 request,
-                agenda.nowNs(),
+                scheduler.nowNs(),
                 run.directory.state,
                 journal,
                 fences.onRequest(run.directory, request, journal));
@@ -168,7 +168,7 @@ public final class CheckInChecker {
 
     private void onRefused(final Run run, final Objection objection) {
         if (objection != Objection.OVERLAP) {
-            tally.count(FaultKind.valueOf("REFUSED_" + objection));
+            counters.count(FaultKind.valueOf("REFUSED_" + objection));
         }
         if (objection != Objection.IN_USE && objection != Objection.UNREGISTERED) {
             run.directory.refusedAs = objection;
@@ -197,7 +197,7 @@ public final class CheckInChecker {
                     && other.place == last.place()
                     && other != call.run()
                     && hasReportedBefore(other, call)
-                    && agenda.nowNs() - other.reported.sentNs() < SILENCE_NS) {
+                    && scheduler.nowNs() - other.reported.sentNs() < SILENCE_NS) {
                 report("a start displaces a server that checks in: location=" + own.location());
             }
         }
@@ -211,14 +211,14 @@ public final class CheckInChecker {
         }
         for (final Run other : runs) {
             if (other != run && hasReportedBefore(other, call)) {
-                other.displacedNs = Math.min(other.displacedNs, agenda.nowNs());
+                other.displacedNs = Math.min(other.displacedNs, scheduler.nowNs());
             }
         }
         if (!hasReportedBefore(run, call)) {
             run.displacedNs = NEVER;
         }
         run.reported = call;
-        run.reportedNs = agenda.nowNs();
+        run.reportedNs = scheduler.nowNs();
     }
 
     /** Returns whether a run's last report preceded a call, and the sequencer has lost nothing since. */
@@ -228,7 +228,7 @@ public final class CheckInChecker {
 
     void report(final String description) {
         if (violation == null) {
-            violation = description + " atMs=" + agenda.nowNs() / 1_000_000;
+            violation = description + " atMs=" + scheduler.nowNs() / 1_000_000;
         }
     }
 }

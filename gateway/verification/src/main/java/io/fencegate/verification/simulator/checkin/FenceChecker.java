@@ -11,9 +11,9 @@ import io.fencegate.core.registry.Standing;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.checkin.CheckInChecker.Call;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.gateway.JournalSummary;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 final class FenceChecker {
     private static final long STEP = TokenSequence.TERM_OFFSET_STEP;
 
-    private final FaultTally tally;
+    private final FaultCounters counters;
     private final Findings findings;
     private final Set<AcknowledgedFence> acknowledged = new LinkedHashSet<>();
 
@@ -53,8 +53,8 @@ final class FenceChecker {
      */
     record Past(long losses, List<AcknowledgedFence> acknowledged, List<AcknowledgedFence> reported) {}
 
-    FenceChecker(final FaultTally tally, final Findings findings) {
-        this.tally = tally;
+    FenceChecker(final FaultCounters counters, final Findings findings) {
+        this.counters = counters;
         this.findings = findings;
     }
 
@@ -103,7 +103,7 @@ final class FenceChecker {
         });
         // Cases 1 and 2.
         if (acknowledged.stream().anyMatch(fence -> !journal.refusesBelow(fence.resource(), fence.token()))) {
-            tally.count(FaultKind.FENCE_LOSS_UNDETECTABLE);
+            counters.count(FaultKind.FENCE_LOSS_UNDETECTABLE);
         }
     }
 
@@ -172,9 +172,9 @@ final class FenceChecker {
     }
 
     private long losses() {
-        final long lossesNow = tally.of(FaultKind.SUFFIX_LOST)
-                + tally.of(FaultKind.AMNESIA)
-                + tally.of(FaultKind.SEQUENCER_ROLLED_BACK);
+        final long lossesNow = counters.of(FaultKind.SUFFIX_LOST)
+                + counters.of(FaultKind.AMNESIA)
+                + counters.of(FaultKind.SEQUENCER_ROLLED_BACK);
         if (lossesNow != losses) {
             losses = lossesNow;
             reported.clear();

@@ -10,11 +10,11 @@ import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.replica.VolumeSnapshot;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -30,7 +30,7 @@ public final class MemberSite {
 
     private final SimulatedMember member;
     private final SiteContext context;
-    private final Chance chance;
+    private final SeededRandom random;
     private final RegistryClient client;
     private final Runnable onTaken;
     private CheckInState state;
@@ -55,12 +55,12 @@ public final class MemberSite {
 
     /** Supervises a member. {@code onTaken} is called when it is refused as one of a replaced cluster. */
     public MemberSite(
-            final SimulatedMember member, final SiteContext context, final Chance chance, final Runnable onTaken) {
+            final SimulatedMember member, final SiteContext context, final SeededRandom random, final Runnable onTaken) {
         this.member = member;
         this.context = context;
-        this.chance = chance;
+        this.random = random;
         this.onTaken = onTaken;
-        client = new RegistryClient(member.name() + "-check-in", context, chance.of("client"));
+        client = new RegistryClient(member.name() + "-check-in", context, random.of("client"));
         state = CheckInState.initial(member.id());
         member.supervise(new Supervision());
     }
@@ -214,10 +214,10 @@ public final class MemberSite {
     private void onRefused(final Objection objection) {
         stop();
         if (objection == Objection.TAKEN && isReplaced) {
-            context.tally().count(FaultKind.REFUSED_TAKEN);
+            context.counters().count(FaultKind.REFUSED_TAKEN);
             onTaken.run();
         } else if (objection == Objection.ROLLED_BACK && member.isPutBack()) {
-            context.tally().count(FaultKind.REFUSED_ROLLED_BACK);
+            context.counters().count(FaultKind.REFUSED_ROLLED_BACK);
             member.markRolledBack();
             state = state.refused(null).with(Intent.RESEED);
             start();
@@ -227,7 +227,7 @@ public final class MemberSite {
     }
 
     private void newSession() {
-        session = new CheckInSession(server(), state, new Files(), chance::bits);
+        session = new CheckInSession(server(), state, new Files(), random::bits);
     }
 
     private Server server() {
@@ -237,7 +237,7 @@ public final class MemberSite {
     }
 
     private long rebuilds() {
-        return context.tally().of(FaultKind.AMNESIA);
+        return context.counters().of(FaultKind.AMNESIA);
     }
 
     private final class Supervision implements SimulatedMember.Supervisor {

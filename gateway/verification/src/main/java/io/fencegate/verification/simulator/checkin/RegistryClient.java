@@ -13,9 +13,9 @@ import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.verification.simulator.client.SequencerPort;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.sequencer.Egress;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -26,7 +26,7 @@ final class RegistryClient extends Actor {
     private static final long TURN_NS = 100_000_000L;
 
     private final SiteContext context;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Sealer sealer;
     private long clientId;
     private LeaseEngine engine;
@@ -34,10 +34,10 @@ final class RegistryClient extends Actor {
     private LeaseCommand command;
     private Consumer<Standing> continuation;
 
-    RegistryClient(final String name, final SiteContext context, final Chance chance) {
-        super(name, context.agenda());
+    RegistryClient(final String name, final SiteContext context, final SeededRandom random) {
+        super(name, context.scheduler());
         this.context = context;
-        this.chance = chance;
+        this.random = random;
         sealer = Sealer.of(context.settings().gateway().keys().read());
     }
 
@@ -89,9 +89,9 @@ final class RegistryClient extends Actor {
     @Override
     protected void onStart() {
         final CallTimes times = context.settings().times();
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
-        clientId = chance.bits() | 1;
-        engine = new LeaseEngine(clientId, times, new RequestIds(chance.bits()), jitter, clockNs());
+        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        clientId = random.bits() | 1;
+        engine = new LeaseEngine(clientId, times, new RequestIds(random.bits()), jitter, clockNs());
         sequencer = new SequencerPort(this, context.nodes().get(), context.network(), engine.session(), times, jitter);
     }
 

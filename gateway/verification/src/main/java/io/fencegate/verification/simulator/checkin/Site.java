@@ -11,11 +11,11 @@ import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.JournalSummary;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -34,7 +34,7 @@ public final class Site {
     private static final long STOP_WAIT_NS = 2_000_000_000L;
 
     private final SiteContext context;
-    private final Chance chance;
+    private final SeededRandom random;
     private final String location;
     private final Consumer<Site> refusals;
     private final SimulatedGateway gateway;
@@ -55,25 +55,25 @@ public final class Site {
             final String name,
             final String location,
             final SiteContext context,
-            final Chance chance,
+            final SeededRandom random,
             final Consumer<Site> refusals) {
         this.context = context;
-        this.chance = chance;
+        this.random = random;
         this.location = location;
         this.refusals = refusals;
         gateway = new SimulatedGateway(
                 name,
-                context.agenda(),
+                context.scheduler(),
                 context.settings().gateway(),
-                chance.of("gateway"),
-                context.tally(),
+                random.of("gateway"),
+                context.counters(),
                 context.history());
         gateway.supervise(new Supervision());
-        client = new RegistryClient(name + "-check-in", context, chance.of("client"));
+        client = new RegistryClient(name + "-check-in", context, random.of("client"));
         resources = IntStream.range(0, context.settings().resources())
                 .mapToObj(context.settings()::resource)
                 .toList();
-        place = chance.bits();
+        place = random.bits();
     }
 
     /** {@return its gateway's process} */
@@ -128,17 +128,17 @@ public final class Site {
         if (!isServing) {
             return;
         }
-        context.tally().count(FaultKind.GATEWAY_STOPPED);
+        context.counters().count(FaultKind.GATEWAY_STOPPED);
         final JournalSummary last = summary();
         stopped = last;
         gateway.kill();
-        context.agenda().after(STOP_WAIT_NS, () -> {
+        context.scheduler().after(STOP_WAIT_NS, () -> {
             if (stopped == last) {
                 kill();
             }
             start();
         });
-        context.agenda().after(downNs, this::start);
+        context.scheduler().after(downNs, this::start);
     }
 
     /** Restarts the gateway with {@code --floor 0}. */
@@ -152,7 +152,7 @@ public final class Site {
     /** Runs {@code init --replace} until it has stored a floor, and starts the gateway, if its directory is refused. */
     public void followAdvice() {
         if (!isServing && !isReplaceWanted && directory.state.refusalAt(directory.floor) != null) {
-            context.tally().count(FaultKind.ADVICE_FOLLOWED);
+            context.counters().count(FaultKind.ADVICE_FOLLOWED);
             kill();
             isReplaceWanted = true;
             start();
@@ -197,7 +197,7 @@ public final class Site {
                 start();
             });
         } else {
-            context.agenda().after(chance.between(0, RESTORE_NS_MAX), this::start);
+            context.scheduler().after(random.between(0, RESTORE_NS_MAX), this::start);
         }
     }
 
@@ -236,7 +236,7 @@ public final class Site {
 
     private void serve(final boolean isChecked) {
         if (!isChecked) {
-            context.tally().count(FaultKind.STARTED_UNCHECKED);
+            context.counters().count(FaultKind.STARTED_UNCHECKED);
         }
         record(isChecked ? "SERVING" : "SERVING_UNCHECKED", directory.floor);
         context.checker().onServing(run);
@@ -295,7 +295,7 @@ public final class Site {
     private void newSession() {
         final Server server =
                 new Server(Server.Role.SINGLE, 0, entry(), summary().floor(), place, false);
-        session = new CheckInSession(server, directory.state, new Files(), chance::bits);
+        session = new CheckInSession(server, directory.state, new Files(), random::bits);
     }
 
     private JournalEntry entry() {
@@ -309,7 +309,7 @@ public final class Site {
     /** For the timeline. It is no fault, so it must not postpone the liveness checks. */
     private void record(final String word, final long token) {
         context.history()
-                .add(Event.at(context.agenda().nowNs(), gateway.name(), EventKind.CHECKED_IN)
+                .add(Event.at(context.scheduler().nowNs(), gateway.name(), EventKind.CHECKED_IN)
                         .word(word)
                         .token(token));
     }
@@ -317,8 +317,8 @@ public final class Site {
     private final class Supervision implements SimulatedGateway.Supervisor {
         @Override
         public void onRecovered() {
-            if (chance.once(REBOOT_PERCENT)) {
-                place = chance.bits();
+            if (random.once(REBOOT_PERCENT)) {
+                place = random.bits();
             }
             stopped = null;
             client.kill();
@@ -326,7 +326,7 @@ public final class Site {
             run = context.checker().onStart(directory, place);
             if (directory.needsFloor || isReplaceWanted) {
                 takeFloor();
-            } else if (chance.once(INIT_PERCENT)) {
+            } else if (random.once(INIT_PERCENT)) {
                 init();
             } else {
                 checkBeforeStart();

@@ -14,9 +14,9 @@ import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.history.Words;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import io.fencegate.verification.simulator.gateway.Reply;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ import java.util.Map;
  */
 final class CallLog {
     private final History history;
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final Actor client;
     private final Map<WriterSession, Long> opens = new LinkedHashMap<>();
     private final Map<WriterSession, ArrayDeque<Long>> writes = new HashMap<>();
@@ -39,14 +39,14 @@ final class CallLog {
     /** A read under way. */
     private record Read(long op, String resource) {}
 
-    CallLog(final History history, final Agenda agenda, final Actor client) {
+    CallLog(final History history, final Scheduler scheduler, final Actor client) {
         this.history = history;
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.client = client;
     }
 
     private EventBuilder event(final EventKind kind) {
-        return Event.at(agenda.nowNs(), client.name(), kind);
+        return Event.at(scheduler.nowNs(), client.name(), kind);
     }
 
     long onAcquireCalled(final String resource, final long clientId) {

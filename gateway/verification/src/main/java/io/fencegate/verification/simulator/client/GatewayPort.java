@@ -13,11 +13,11 @@ import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.gateway.Connection;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.gateway.Request;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class GatewayPort implements SessionPort {
 
     private final Actor client;
     private final List<? extends Actor> gateways;
-    private final ClientWorld world;
+    private final ClientContext context;
     private final long clientId;
     private final RetryTimer helloTimer;
     private final RetryTimer readTimer;
@@ -69,17 +69,17 @@ final class GatewayPort implements SessionPort {
 
     GatewayPort(
             final Actor client,
-            final ClientWorld world,
+            final ClientContext context,
             final long clientId,
             final Jitter jitter,
             final CallLog calls) {
         this.client = client;
-        this.world = world;
-        this.gateways = world.gateways();
-        this.readTimer = world.times().newRetryTimer();
+        this.context = context;
+        this.gateways = context.gateways();
+        this.readTimer = context.times().newRetryTimer();
         this.clientId = clientId;
-        this.helloTimer = world.times().newRetryTimer();
-        this.backoff = world.times().newBackoff(jitter);
+        this.helloTimer = context.times().newRetryTimer();
+        this.backoff = context.times().newBackoff(jitter);
         this.calls = calls;
     }
 
@@ -94,7 +94,7 @@ final class GatewayPort implements SessionPort {
         }
         if (connection == null) {
             if (isNeeded && backoff.mayTry(nowNs)) {
-                connection = new Connection(world.network(), client, gateways.get(member));
+                connection = new Connection(context.network(), client, gateways.get(member));
                 number++;
                 correlationId = 1;
                 helloTimer.start(nowNs);
@@ -158,7 +158,7 @@ final class GatewayPort implements SessionPort {
     }
 
     private void useOffsets() {
-        if (world.hasLogs()) {
+        if (context.hasLogs()) {
             connection.requests().send(Request.of(Request.Kind.USE_OFFSETS, connection, clientId));
         }
     }
@@ -344,7 +344,7 @@ final class GatewayPort implements SessionPort {
 
     /** Ends an unordered session that has carried other bytes under this sequence, and then returns false. */
     private boolean claimSequence(final WriteId write, final int payloadCrc) {
-        if (!world.network().isOrdered() && sentCrcs.computeIfAbsent(write, key -> payloadCrc) != payloadCrc) {
+        if (!context.network().isOrdered() && sentCrcs.computeIfAbsent(write, key -> payloadCrc) != payloadCrc) {
             lose("reused=sequence");
         }
         return isActive;
@@ -396,7 +396,7 @@ final class GatewayPort implements SessionPort {
                             part));
         }
         if (batch.count() > PART_COUNT_MAX) {
-            world.tally().count(FaultKind.BATCH_IN_PARTS);
+            context.counters().count(FaultKind.BATCH_IN_PARTS);
         }
         return true;
     }

@@ -16,8 +16,8 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -247,12 +247,12 @@ final class Holding implements LeaseMachine.Listener {
     }
 
     /** Offers the writes that the user has asked for, and now and then reopens a writer that has stopped. */
-    void offerWrites(final SessionPort gateway, final Chance chance) {
+    void offerWrites(final SessionPort gateway, final SeededRandom random) {
         if (writer.life().state() == WriterState.STOPPED) {
             unwritten = 0;
             if (operation != LeaseMachine.State.HEALING
                     && writer.life().stopReason().mayReopen()
-                    && chance.once(REOPEN_PERCENT)) {
+                    && random.once(REOPEN_PERCENT)) {
                 writer.reopen();
             }
         }
@@ -260,7 +260,7 @@ final class Holding implements LeaseMachine.Listener {
             log.offer(writer, gateway);
         }
         while (unwritten > 0 && (log == null || !log.isTakingOver())) {
-            final int length = 8 + chance.below(40);
+            final int length = 8 + random.below(40);
             final UnsafeBuffer payload = new UnsafeBuffer(client.nextPayload(length));
             final long sequence = writer.offer(gateway, payload, 0, length);
             if (sequence <= 0) {

@@ -8,9 +8,9 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryAction;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.sequencer.Egress;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class InitClient extends Actor {
             new Partition(3, 4));
 
     private final RegistryChecker checker;
-    private final Chance chance;
+    private final SeededRandom random;
     private final long clientId;
     private final LeaseEngine engine;
     private final SequencerPort sequencer;
@@ -47,26 +47,26 @@ public final class InitClient extends Actor {
     private RegistryChecker.Call call;
 
     /** Creates an idle client. All clients of a run share one checker. */
-    public InitClient(final String name, final ClientWorld world, final RegistryChecker checker, final Chance chance) {
-        super(name, world.agenda());
+    public InitClient(final String name, final ClientContext context, final RegistryChecker checker, final SeededRandom random) {
+        super(name, context.scheduler());
         this.checker = checker;
-        this.chance = chance;
-        clientId = chance.bits() | 1;
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
-        engine = new LeaseEngine(clientId, world.times(), new RequestIds(chance.bits()), jitter, clockNs());
-        sequencer = new SequencerPort(this, world.nodes(), world.network(), engine.session(), world.times(), jitter);
+        this.random = random;
+        clientId = random.bits() | 1;
+        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        engine = new LeaseEngine(clientId, context.times(), new RequestIds(random.bits()), jitter, clockNs());
+        sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }
 
     /** Registers a new journal, or an earlier one again: with the same request, or as one that exists by now. */
     public void init() {
-        if (!requests.isEmpty() && chance.once(REPEAT_PERCENT)) {
-            final JournalChange earlier = chance.pick(requests);
-            pending.add(chance.once(50) ? earlier : new JournalChange(RegistryAction.ADOPT, earlier.journal()));
+        if (!requests.isEmpty() && random.once(REPEAT_PERCENT)) {
+            final JournalChange earlier = random.pick(requests);
+            pending.add(random.once(50) ? earlier : new JournalChange(RegistryAction.ADOPT, earlier.journal()));
         } else {
-            final RegistryAction action = chance.pick(ACTIONS);
-            final long floor = action == RegistryAction.CREATE ? 0 : chance.between(0, FLOOR_MAX);
+            final RegistryAction action = random.pick(ACTIONS);
+            final long floor = action == RegistryAction.CREATE ? 0 : random.between(0, FLOOR_MAX);
             final JournalChange request = new JournalChange(
-                    action, new JournalEntry(chance.pick(PARTITIONS), chance.bits(), floor, 0, name()));
+                    action, new JournalEntry(random.pick(PARTITIONS), random.bits(), floor, 0, name()));
             requests.add(request);
             pending.add(request);
         }

@@ -9,11 +9,11 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.KeyFile;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.sequencer.Egress;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.KeyFile;
 
 /**
  * Replaces the key of the seals: first in the file, which every machine has, then at the sequencer, which is asked until
@@ -24,7 +24,7 @@ import io.fencegate.verification.simulator.world.KeyFile;
 public final class KeyOperator extends Actor {
     private static final long TURN_NS = 200_000_000L;
 
-    private final ClientWorld world;
+    private final ClientContext context;
     private final KeyFile file;
     private final Runnable onFileChanged;
     private final long clientId;
@@ -38,21 +38,21 @@ public final class KeyOperator extends Actor {
     /**
      * An operator who has nothing to do yet.
      *
-     * @param world to live in
+     * @param context to live in
      * @param file of the keys
      * @param onFileChanged told when other keys are in the file
-     * @param chance of numbers and pauses
+     * @param random of numbers and pauses
      */
-    public KeyOperator(final ClientWorld world, final KeyFile file, final Runnable onFileChanged, final Chance chance) {
-        super("operator", world.agenda());
-        this.world = world;
+    public KeyOperator(final ClientContext context, final KeyFile file, final Runnable onFileChanged, final SeededRandom random) {
+        super("operator", context.scheduler());
+        this.context = context;
         this.file = file;
         this.onFileChanged = onFileChanged;
-        clientId = chance.bits() | 1;
-        requestIds = new RequestIds(chance.bits());
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
-        engine = new LeaseEngine(clientId, world.times(), requestIds, jitter, clockNs());
-        sequencer = new SequencerPort(this, world.nodes(), world.network(), engine.session(), world.times(), jitter);
+        clientId = random.bits() | 1;
+        requestIds = new RequestIds(random.bits());
+        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        engine = new LeaseEngine(clientId, context.times(), requestIds, jitter, clockNs());
+        sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }
 
     /** Goes one step on: a new key, or the end of the old one, once the new one was seen to be live. */
@@ -65,7 +65,7 @@ public final class KeyOperator extends Actor {
             isNewestLive = false;
         } else if (isNewestLive) {
             file.retire();
-            world.tally().count(FaultKind.KEY_RETIRED);
+            context.counters().count(FaultKind.KEY_RETIRED);
         }
         onFileChanged.run();
         settle();
@@ -150,7 +150,7 @@ public final class KeyOperator extends Actor {
         final SealKey by = file.find(live.fingerprints().get(0));
         final long mac = Sealer.of(by).change(action, fingerprint, live.revision());
         if (action == Action.ADD) {
-            world.tally().count(FaultKind.KEY_ADDED);
+            context.counters().count(FaultKind.KEY_ADDED);
         }
         return new KeyChange(action, fingerprint, live.revision(), mac);
     }

@@ -11,9 +11,9 @@ import io.fencegate.codecs.FetchModes;
 import io.fencegate.codecs.RecordFlags;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.fetch.FetchReply;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LogUser {
     private final ArrayDeque<LogTask> tasks = new ArrayDeque<>();
     private final SimulatedClient client;
     private final CallLog calls;
-    private final Chance chance;
+    private final SeededRandom random;
     private final SimulatedReader standby;
     private final SimulatedReader reader;
     private TakeOver takeOver = TakeOver.NONE;
@@ -56,16 +56,16 @@ final class LogUser {
     }
 
     LogUser(
-            final ClientWorld world,
+            final ClientContext context,
             final SimulatedClient client,
             final String resource,
             final CallLog calls,
-            final Chance chance) {
+            final SeededRandom random) {
         this.client = client;
         this.calls = calls;
-        this.chance = chance;
-        standby = new SimulatedReader(world, client, resource, calls.nextOp(), chance);
-        reader = new SimulatedReader(world, client, resource, calls.nextOp(), chance);
+        this.random = random;
+        standby = new SimulatedReader(context, client, resource, calls.nextOp(), random);
+        reader = new SimulatedReader(context, client, resource, calls.nextOp(), random);
     }
 
     void add(final LogTask task) {
@@ -79,13 +79,13 @@ final class LogUser {
     }
 
     void readFromAnyOffset() {
-        reader.read(chance.between(FetchModes.OFFSET_FIRST, 12), chance.once(30));
+        reader.read(random.between(FetchModes.OFFSET_FIRST, 12), random.once(30));
     }
 
     /** A new writer starts. Some write at once, as an application that has no state. */
     void onWriterOpened() {
         onWriterClosed();
-        if (chance.once(TAKE_OVER_PERCENT)) {
+        if (random.once(TAKE_OVER_PERCENT)) {
             takeOver = TakeOver.MARKING;
             trimDue = new Trim(0);
         }
@@ -129,9 +129,9 @@ final class LogUser {
         }
         while (!isTakingOver() && !tasks.isEmpty()) {
             switch (tasks.remove()) {
-                case APPEND -> append(writer, gateway, 1 + chance.below(BATCH_COUNT_MAX), Long.BYTES);
+                case APPEND -> append(writer, gateway, 1 + random.below(BATCH_COUNT_MAX), Long.BYTES);
                 case APPEND_LONG -> append(writer, gateway, LONG_BATCH_COUNT, LONG_RECORD_LENGTH);
-                case TRIM -> writer.offer(gateway, new Trim(chance.between(0, writer.offsetNext() + 1)));
+                case TRIM -> writer.offer(gateway, new Trim(random.between(0, writer.offsetNext() + 1)));
                 case SNAPSHOT -> snapshot(writer, gateway);
                 default -> delete(writer, gateway);
             }
@@ -164,15 +164,15 @@ final class LogUser {
             payloads.add(client.nextPayload(length));
         }
         final Batch batch = Batch.of(payloads);
-        if (chance.once(50)) {
+        if (random.once(50)) {
             final long pending = writer.sequenceNext() - 1 - writer.sequenceAcknowledged();
-            batch.ifNext(Math.max(0, writer.offsetNext() + pending + (chance.once(25) ? chance.between(-2, 2) : 0)));
+            batch.ifNext(Math.max(0, writer.offsetNext() + pending + (random.once(25) ? random.between(-2, 2) : 0)));
         }
         offerBatch(writer, gateway, batch);
     }
 
     private void snapshot(final WriterSession writer, final SessionPort gateway) {
-        final int count = CHUNKS.size() - (chance.once(UNFINISHED_SNAPSHOT_PERCENT) ? 1 : 0);
+        final int count = CHUNKS.size() - (random.once(UNFINISHED_SNAPSHOT_PERCENT) ? 1 : 0);
         for (final int flags : CHUNKS.subList(0, count)) {
             final Batch chunk =
                     Batch.of(List.of(client.nextPayload(Long.BYTES))).flags(flags);

@@ -9,8 +9,8 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +22,7 @@ public final class Operator {
     private final long clientId;
     private final CallLog calls;
     private final RequestIds requestIds;
-    private final FaultTally tally;
+    private final FaultCounters counters;
     private final Consumer<LeaseCommand> outlet;
     private LeaseCommand limitsAsked;
 
@@ -30,12 +30,12 @@ public final class Operator {
             final long clientId,
             final CallLog calls,
             final RequestIds requestIds,
-            final FaultTally tally,
+            final FaultCounters counters,
             final Consumer<LeaseCommand> outlet) {
         this.clientId = clientId;
         this.calls = calls;
         this.requestIds = requestIds;
-        this.tally = tally;
+        this.counters = counters;
         this.outlet = outlet;
     }
 
@@ -46,7 +46,7 @@ public final class Operator {
 
     /** Shows the sequencer a proof that no gateway made. @param resource named @param token named @param proof made up */
     public void showFalseProof(final String resource, final long token, final long proof) {
-        tally.count(FaultKind.FALSE_PROOF);
+        counters.count(FaultKind.FALSE_PROOF);
         outlet.accept(
                 LeaseCommand.raiseFloor(clientId, requestIds.next(), resource, new Fence(token, clientId, proof)));
     }
@@ -58,7 +58,7 @@ public final class Operator {
         if (known == null) {
             limitsAsked = LeaseCommand.describeLimits(clientId, requestIds.next());
         } else {
-            tally.count(FaultKind.LIMIT_SET);
+            counters.count(FaultKind.LIMIT_SET);
             limitsAsked = LeaseCommand.changeLimits(clientId, requestIds.next(), known.with(limit, value));
         }
         outlet.accept(limitsAsked);

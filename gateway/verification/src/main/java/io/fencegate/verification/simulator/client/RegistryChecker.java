@@ -4,8 +4,8 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryPage;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * <p>Assumes that a journal keeps its partition and floor, and is never forgotten. One thread.
  */
 public final class RegistryChecker {
-    private final FaultTally tally;
+    private final FaultCounters counters;
     private final Set<JournalEntry> requested = new HashSet<>();
 
     /** For each journal, the number of leader changes before its first acknowledgement. */
@@ -33,8 +33,8 @@ public final class RegistryChecker {
     record Call(JournalChange change, long losses, Set<JournalEntry> acknowledged) {}
 
     /** Creates a checker that reads the sequencer's faults from the tally, and counts its own coverage there. */
-    public RegistryChecker(final FaultTally tally) {
-        this.tally = tally;
+    public RegistryChecker(final FaultCounters counters) {
+        this.counters = counters;
     }
 
     /** {@return a description of the first violation, or null if there is none} */
@@ -74,12 +74,12 @@ public final class RegistryChecker {
                 report("the registry acknowledged two journals for the same names: first=" + other + " second="
                         + call.change());
             } else if (!acknowledged.containsKey(journal)) {
-                tally.count(FaultKind.JOURNAL_REPLACED);
+                counters.count(FaultKind.JOURNAL_REPLACED);
             }
         }
-        final long leaderChanges = tally.of(FaultKind.TERM_CHANGED);
+        final long leaderChanges = counters.of(FaultKind.TERM_CHANGED);
         if (acknowledged.computeIfAbsent(journal, first -> leaderChanges) < leaderChanges) {
-            tally.count(FaultKind.JOURNAL_REPEATED);
+            counters.count(FaultKind.JOURNAL_REPEATED);
         }
     }
 
@@ -93,12 +93,12 @@ public final class RegistryChecker {
                         + " response=" + response);
             }
         } else if (response.journals().stream().anyMatch(acknowledged::containsKey)) {
-            tally.count(FaultKind.JOURNAL_REFUSED);
+            counters.count(FaultKind.JOURNAL_REFUSED);
         }
     }
 
     private void forgetIfLogLost() {
-        final long lossesNow = tally.of(FaultKind.SUFFIX_LOST) + tally.of(FaultKind.AMNESIA);
+        final long lossesNow = counters.of(FaultKind.SUFFIX_LOST) + counters.of(FaultKind.AMNESIA);
         if (lossesNow != losses) {
             losses = lossesNow;
             acknowledged.clear();

@@ -11,12 +11,12 @@ import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterSessions;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.fetch.FetchReply;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.sequencer.Egress;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +39,8 @@ public final class SimulatedClient extends Actor {
     private final Map<String, Holding> holdings = new TreeMap<>();
     private final WriterSessions writers = new WriterSessions();
     private final WindowPool windows = new WindowPool(WRITES_MAX, PAYLOADS_LENGTH_MAX);
-    private final ClientWorld world;
-    private final Chance chance;
+    private final ClientContext context;
+    private final SeededRandom random;
     private final long clientId;
     private final boolean isZombie;
     private final boolean isPolling;
@@ -59,32 +59,32 @@ public final class SimulatedClient extends Actor {
      * Creates a client that holds nothing.
      *
      * @param name the process's name
-     * @param world its surroundings
-     * @param chance the source of its client ID, request IDs and jitter
+     * @param context its surroundings
+     * @param random the source of its client ID, request IDs and jitter
      * @param isZombie whether it keeps writing after it has learned that its lease is lost
      */
-    public SimulatedClient(final String name, final ClientWorld world, final Chance chance, final boolean isZombie) {
-        super(name, world.agenda());
-        final CallTimes times = world.times();
-        this.world = world;
-        this.chance = chance;
+    public SimulatedClient(final String name, final ClientContext context, final SeededRandom random, final boolean isZombie) {
+        super(name, context.scheduler());
+        final CallTimes times = context.times();
+        this.context = context;
+        this.random = random;
         this.isZombie = isZombie;
-        this.clientId = chance.bits() | 1;
+        this.clientId = random.bits() | 1;
         this.isPolling = (clientId & 4) != 0;
-        this.jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
-        this.calls = new CallLog(world.history(), world.agenda(), this);
+        this.jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        this.calls = new CallLog(context.history(), context.scheduler(), this);
         this.writersClock = new PatientClock(clockNs());
-        this.engine = new LeaseEngine(clientId, times, new RequestIds(chance.bits()), jitter, clockNs());
+        this.engine = new LeaseEngine(clientId, times, new RequestIds(random.bits()), jitter, clockNs());
         if (!isPolling) {
             engine.window(COMMAND_WINDOW);
         }
-        this.sequencer = new SequencerPort(this, world.nodes(), world.network(), engine.session(), times, jitter);
+        this.sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), times, jitter);
         if ((clientId & 2) != 0) {
             sequencer.identifyAs(clientId, name);
         }
-        this.gateway = new GatewayPort(this, world, clientId, jitter, calls);
-        this.operator = new Operator(clientId, calls, engine.requestIds(), world.tally(), this::beginIfUp);
-        this.heals = chance.of("healing").once(HEALING_PERCENT);
+        this.gateway = new GatewayPort(this, context, clientId, jitter, calls);
+        this.operator = new Operator(clientId, calls, engine.requestIds(), context.counters(), this::beginIfUp);
+        this.heals = random.of("healing").once(HEALING_PERCENT);
     }
 
     /** Asks for a lease, unless the client has it or has asked already. */
@@ -166,7 +166,7 @@ public final class SimulatedClient extends Actor {
     /** Reads a resource's last record. */
     public void read(final String resource) {
         if (isUp()) {
-            readUntilNs = clockNs() + world.times().callTimeoutNs();
+            readUntilNs = clockNs() + context.times().callTimeoutNs();
             final WriterSession writer = holding(resource).writer();
             final long id = writer == null ? gateway.offerRead(resource) : gateway.offerRead(writer);
             if (id != 0) {
@@ -233,7 +233,7 @@ public final class SimulatedClient extends Actor {
         }
         workLeases(realNs);
         workWriters(writersClock.advance(realNs));
-        if (world.hasLogs()) {
+        if (context.hasLogs()) {
             holdings.values().forEach(holding -> holding.log.pollReaders(realNs));
         }
         wake(DUTY_CYCLE_NS);
@@ -260,7 +260,7 @@ public final class SimulatedClient extends Actor {
                 .filter(holding -> holding.writer() != null)
                 .toList();
         gateway.poll(nowNs, clockNs() < readUntilNs || writers.isAnyActive());
-        open.forEach(holding -> holding.offerWrites(gateway, chance));
+        open.forEach(holding -> holding.offerWrites(gateway, random));
         writers.work(nowNs, gateway);
         for (final Holding holding : open) {
             holding.recordOutcomes();
@@ -282,20 +282,20 @@ public final class SimulatedClient extends Actor {
                 ? new WriterSession(
                         grant,
                         new WriteWindow(WRITES_MAX, PAYLOADS_LENGTH_MAX),
-                        world.times(),
-                        world.writeTimeoutNs(),
+                        context.times(),
+                        context.writeTimeoutNs(),
                         jitter)
-                : new WriterSession(grant, windows, world.times(), world.writeTimeoutNs(), jitter);
+                : new WriterSession(grant, windows, context.times(), context.writeTimeoutNs(), jitter);
         writers.add(writer, writersClock.advance(clockNs()));
         return writer;
     }
 
     void count(final FaultKind fault) {
-        world.tally().count(fault);
+        context.counters().count(fault);
     }
 
     LogUser newLogUser(final String resource) {
-        return world.hasLogs() ? new LogUser(world, this, resource, calls, chance) : null;
+        return context.hasLogs() ? new LogUser(context, this, resource, calls, random) : null;
     }
 
     /** Returns a payload of at least 8 bytes that differs from all others. */

@@ -14,11 +14,11 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.fetch.FetchReply;
 import io.fencegate.verification.simulator.fetch.FetchRequest;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,11 +38,11 @@ final class SimulatedReader {
     private static final int BOOKMARK_PERCENT = 50;
 
     private final PayloadCrc crc = new PayloadCrc();
-    private final ClientWorld world;
+    private final ClientContext context;
     private final Actor client;
     private final String resource;
     private final long number;
-    private final Chance chance;
+    private final SeededRandom random;
     private FetchCursor.Snapshots snapshots;
     private FetchCursor.Origin origin = FetchCursor.Origin.INTERNAL;
 
@@ -58,21 +58,21 @@ final class SimulatedReader {
     private int member;
 
     SimulatedReader(
-            final ClientWorld world,
+            final ClientContext context,
             final Actor client,
             final String resource,
             final long number,
-            final Chance chance) {
-        this.world = world;
+            final SeededRandom random) {
+        this.context = context;
         this.client = client;
         this.resource = resource;
         this.number = number;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Reads from an offset, which may be a special one, without a state. */
     void read(final long offset, final boolean isFollowing) {
-        final boolean hasBookmark = chance.once(BOOKMARK_PERCENT);
+        final boolean hasBookmark = random.once(BOOKMARK_PERCENT);
         snapshots = hasBookmark ? FetchCursor.Snapshots.DELIVER_REMAINING : FetchCursor.Snapshots.DELIVER;
         origin = hasBookmark ? FetchCursor.Origin.BOOKMARK : FetchCursor.Origin.OFFSET;
         restartAt(offset);
@@ -95,7 +95,7 @@ final class SimulatedReader {
     /** Reports a take-over, if the state ends where the writer's open found the resource. */
     void takeOverAt(final ResourceTail tail, final long token) {
         if (applied != null && tail != null && isAt(tail)) {
-            world.history().add(event(EventKind.TAKEN_OVER).token(token));
+            context.history().add(event(EventKind.TAKEN_OVER).token(token));
         }
     }
 
@@ -111,8 +111,8 @@ final class SimulatedReader {
         }
         if (inFlight != null) {
             reconnect();
-            if (isFollowing && chance.once(ABSENCE_PERCENT)) {
-                dueNs = nowNs + chance.between(0, ABSENCE_MAX_NS);
+            if (isFollowing && random.once(ABSENCE_PERCENT)) {
+                dueNs = nowNs + random.between(0, ABSENCE_MAX_NS);
                 return;
             }
         }
@@ -121,14 +121,14 @@ final class SimulatedReader {
 
     private void fetchIfDue(final long nowNs) {
         if (cursor.wantsFetch()) {
-            final Actor gateway = world.gateways().get(member);
+            final Actor gateway = context.gateways().get(member);
             inFlight = FetchRequest.of(
-                    world.network().stream(gateway, client), resource, cursor, 1 + chance.below(RESPONSE_COUNT_MAX));
-            world.network().stream(client, gateway).send(inFlight);
+                    context.network().stream(gateway, client), resource, cursor, 1 + random.below(RESPONSE_COUNT_MAX));
+            context.network().stream(client, gateway).send(inFlight);
             cursor.onSent();
             dueNs = nowNs
                     + TimeUnit.MILLISECONDS.toNanos(inFlight.waitMs())
-                    + world.times().attemptTimeoutNs();
+                    + context.times().attemptTimeoutNs();
         }
     }
 
@@ -144,7 +144,7 @@ final class SimulatedReader {
         }
         if (!cursor.onResponse(response)) {
             reconnect();
-            dueNs += member == 0 ? world.times().attemptTimeoutNs() : 0;
+            dueNs += member == 0 ? context.times().attemptTimeoutNs() : 0;
         }
         while (cursor.records().next()) {
             deliver(cursor.records());
@@ -156,7 +156,7 @@ final class SimulatedReader {
 
     private void restartAt(final long offset) {
         applied = LogPosition.at(offset);
-        world.history().add(event(EventKind.READER_STARTED).offset(Math.max(offset, Event.NO_OFFSET)));
+        context.history().add(event(EventKind.READER_STARTED).offset(Math.max(offset, Event.NO_OFFSET)));
     }
 
     private void resume(final boolean follows) {
@@ -168,10 +168,10 @@ final class SimulatedReader {
 
     private void reconnect() {
         if (applied.positionLast() != 0) {
-            world.tally().count(FaultKind.READER_RECONNECTED);
+            context.counters().count(FaultKind.READER_RECONNECTED);
         }
         inFlight = null;
-        member = (member + 1) % world.gateways().size();
+        member = (member + 1) % context.gateways().size();
         if (origin == FetchCursor.Origin.BOOKMARK && cursor.isAccepted()) {
             // As a new process, which has nothing but the bookmark.
             final byte[] stored =
@@ -185,10 +185,10 @@ final class SimulatedReader {
     private void deliver(final RecordQueue record) {
         final boolean isLoaded = record.has(RecordQueue.LOAD);
         if (isLoaded && record.has(RecordFlags.CHUNK_FIRST)) {
-            world.tally().count(FaultKind.READER_OVERTAKEN);
+            context.counters().count(FaultKind.READER_OVERTAKEN);
             restartAt(record.offset());
         }
-        world.history()
+        context.history()
                 .add(event(EventKind.DELIVERED)
                         .offset(record.offset())
                         .token(record.token())
@@ -210,13 +210,13 @@ final class SimulatedReader {
         final EventBuilder refusal = event(EventKind.READER_REFUSED).word(failure);
         switch (failure) {
             case TRIMMED -> {
-                world.tally().count(FaultKind.READER_TRIMMED);
+                context.counters().count(FaultKind.READER_TRIMMED);
                 refusal.offset(ended.offsetFirst());
                 if (snapshots == FetchCursor.Snapshots.LOAD) {
                     refusal.word(Words.NO_SNAPSHOT);
                 }
             }
-            case HISTORY_CHANGED -> world.tally().count(FaultKind.READER_HISTORY_CHANGED);
+            case HISTORY_CHANGED -> context.counters().count(FaultKind.READER_HISTORY_CHANGED);
             case OFFSET_MISMATCH, UNSUPPORTED -> {
                 // The reader has asked too early.
             }
@@ -224,10 +224,10 @@ final class SimulatedReader {
                 throw new IllegalStateException(
                         "a reader has failed: resource=" + resource + " " + failure + " " + ended.failedCheck());
         }
-        world.history().add(refusal);
+        context.history().add(refusal);
     }
 
     private EventBuilder event(final EventKind kind) {
-        return Event.at(world.agenda().nowNs(), client.name(), kind).op(number).resource(resource);
+        return Event.at(context.scheduler().nowNs(), client.name(), kind).op(number).resource(resource);
     }
 }

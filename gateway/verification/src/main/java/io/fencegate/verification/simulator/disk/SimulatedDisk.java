@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.disk;
 
 import io.fencegate.journal.recovery.CeilingRecovery;
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -171,40 +171,40 @@ public final class SimulatedDisk {
     /**
      * Power is lost.
      *
-     * @param chance decides what of the unsynced is there
+     * @param random decides what of the unsynced is there
      */
-    public void losePower(final Chance chance) {
-        if (ceiling > 0 && chance.once(50)) {
+    public void losePower(final SeededRandom random) {
+        if (ceiling > 0 && random.once(50)) {
             witness = CeilingRecovery.NO_WITNESS;
         }
-        loseEntries(chance);
-        if (chance.once(50)) {
+        loseEntries(random);
+        if (random.once(50)) {
             slotOffset = slotOffsetOnDisk;
             slotPosition = slotPositionOnDisk;
         }
-        final boolean isTailOnly = chance.once(50);
+        final boolean isTailOnly = random.once(50);
         for (final Map.Entry<Long, List<DiskRecord>> generation : generations.entrySet()) {
-            loseRecords(generation.getValue(), chance, isTailOnly);
+            loseRecords(generation.getValue(), random, isTailOnly);
         }
     }
 
-    private void loseEntries(final Chance chance) {
+    private void loseEntries(final SeededRandom random) {
         for (int index = 0; index < entries.size(); index++) {
             final DiskEntry entry = entries.get(index);
-            if (offsetOf(index) >= offsetOnDisk && !entry.isGone && chance.once(50)) {
-                entry.isGone = chance.once(50);
+            if (offsetOf(index) >= offsetOnDisk && !entry.isGone && random.once(50)) {
+                entry.isGone = random.once(50);
                 entry.isTorn = !entry.isGone;
             }
         }
     }
 
-    private void loseRecords(final List<DiskRecord> records, final Chance chance, final boolean isTailOnly) {
+    private void loseRecords(final List<DiskRecord> records, final SeededRandom random, final boolean isTailOnly) {
         boolean isLosing = false;
         for (final DiskRecord record : records) {
             if (record.position > positionOnDisk && !record.isGone) {
-                isLosing = isTailOnly ? isLosing || chance.once(30) : chance.once(40);
+                isLosing = isTailOnly ? isLosing || random.once(30) : random.once(40);
                 if (isLosing) {
-                    record.isGone = chance.once(80);
+                    record.isGone = random.once(80);
                     record.isTorn = !record.isGone;
                 }
             }

@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.fetch;
 
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.verification.simulator.world.Stream;
+import io.fencegate.verification.simulator.environment.Stream;
 
 /**
  * A {@code Fetch} message. The wire schema describes its fields. Immutable.

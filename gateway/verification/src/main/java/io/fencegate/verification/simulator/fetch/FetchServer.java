@@ -8,7 +8,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.fetch.FetchQuery;
 import io.fencegate.storage.fetch.FetchRules;
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +22,7 @@ public final class FetchServer {
 
     private final FetchRules rules = new FetchRules();
     private final List<Pending> pending = new ArrayList<>();
-    private final Chance chance;
+    private final SeededRandom random;
 
     /** Null while the process does not serve. */
     private FetchSource source;
@@ -46,9 +46,9 @@ public final class FetchServer {
         }
     }
 
-    /** Creates a server that refuses fetches. @param chance of what its index knows */
-    public FetchServer(final Chance chance) {
-        this.chance = chance;
+    /** Creates a server that refuses fetches. @param random of what its index knows */
+    public FetchServer(final SeededRandom random) {
+        this.random = random;
     }
 
     /** Begins to serve. @param journal of the process */
@@ -85,7 +85,7 @@ public final class FetchServer {
             return;
         }
         if (index == null) {
-            index = new SimulatedIndex(chance.once(KNOWS_GENERATIONS_PERCENT), chance.once(HAS_SUMMARY_PERCENT));
+            index = new SimulatedIndex(random.once(KNOWS_GENERATIONS_PERCENT), random.once(HAS_SUMMARY_PERCENT));
         }
         index.catchUp(source);
         pending.removeIf(fetch -> tryRespond(fetch, nowNs));

@@ -1,8 +1,8 @@
 package io.fencegate.verification.simulator.gateway;
 
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Network;
-import io.fencegate.verification.simulator.world.Stream;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Stream;
 
 /**
  * Both directions between a client and the gateway. Never used again once one side has given it up.

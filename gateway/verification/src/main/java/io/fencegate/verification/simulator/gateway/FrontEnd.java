@@ -10,10 +10,10 @@ import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.fetch.FetchRequest;
 import io.fencegate.verification.simulator.fetch.FetchServer;
 import io.fencegate.verification.simulator.fetch.FetchSource;
-import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,16 +25,16 @@ import java.util.Set;
 public final class FrontEnd {
     private static final int OVERHEARD_MAX = 64;
 
-    private final Map<Connection, SimulatedCaller> callers = new LinkedHashMap<>();
+    private final Map<Connection, SimulatedSession> sessions = new LinkedHashMap<>();
     private final Set<Connection> ended = new HashSet<>();
     private final ArrayDeque<Request> overheard = new ArrayDeque<>();
     private final Tally verdicts = new UncountedVerdicts();
     private final GatewaySettings settings;
-    private final Chance chance;
+    private final SeededRandom random;
     private final Host host;
     private final FetchServer fetches;
     private DutyCycle duty;
-    private SimulatedCaller turnedTo;
+    private SimulatedSession selected;
     private Request served;
 
     /** The process that has this front end. */
@@ -53,14 +53,14 @@ public final class FrontEnd {
      * Creates a front end that is not started.
      *
      * @param settings of the gateway
-     * @param chance decides which responses meet back pressure
+     * @param random decides which responses meet back pressure
      * @param host the process
      */
-    public FrontEnd(final GatewaySettings settings, final Chance chance, final Host host) {
+    public FrontEnd(final GatewaySettings settings, final SeededRandom random, final Host host) {
         this.settings = settings;
-        this.chance = chance;
+        this.random = random;
         this.host = host;
-        fetches = new FetchServer(chance);
+        fetches = new FetchServer(random);
     }
 
     /** Starts an event loop that refuses sessions. @param nowNs the process's clock */
@@ -84,10 +84,10 @@ public final class FrontEnd {
     /** Drops all connections, because the process has died. */
     public void onKilled() {
         fetches.stop();
-        callers.values().forEach(caller -> caller.connection().refuse());
-        ended.addAll(callers.keySet());
-        callers.clear();
-        turnedTo = null;
+        sessions.values().forEach(session -> session.connection().refuse());
+        ended.addAll(sessions.keySet());
+        sessions.clear();
+        selected = null;
     }
 
     /** Queues a request for the event loop. @param request that has arrived @param nowNs the process's clock */
@@ -100,13 +100,13 @@ public final class FrontEnd {
             overheard.poll();
         }
         overheard.add(request);
-        SimulatedCaller caller = callers.get(connection);
-        if (caller == null) {
-            caller = new SimulatedCaller(this, connection, new Session(settings.sessions(), nowNs));
-            callers.put(connection, caller);
-            duty.admit(caller);
+        SimulatedSession session = sessions.get(connection);
+        if (session == null) {
+            session = new SimulatedSession(this, connection, new Session(settings.sessions(), nowNs));
+            sessions.put(connection, session);
+            duty.admit(session);
         }
-        caller.add(request);
+        session.add(request);
     }
 
     /** Queues a fetch. @param request that has arrived @param nowNs the process's clock */
@@ -126,8 +126,8 @@ public final class FrontEnd {
 
     /** {@return whether requests are waiting to be read} */
     public boolean hasRequests() {
-        for (final SimulatedCaller caller : callers.values()) {
-            if (caller.hasRequests() && caller.session().isRead()) {
+        for (final SimulatedSession session : sessions.values()) {
+            if (session.hasRequests() && session.session().isRead()) {
                 return true;
             }
         }
@@ -165,21 +165,21 @@ public final class FrontEnd {
         served = request;
     }
 
-    void turnTo(final SimulatedCaller caller) {
-        turnedTo = caller;
+    void select(final SimulatedSession session) {
+        selected = session;
     }
 
-    void onEnded(final SimulatedCaller caller) {
-        callers.remove(caller.connection());
-        ended.add(caller.connection());
-        caller.connection().refuse();
+    void onEnded(final SimulatedSession session) {
+        sessions.remove(session.connection());
+        ended.add(session.connection());
+        session.connection().refuse();
     }
 
     private Outlet.Result send(final Session session, final Answer answer, final long durablePosition) {
-        if (chance.once(settings.blockedPercent())) {
+        if (random.once(settings.blockedPercent())) {
             return Outlet.Result.BLOCKED;
         }
-        final Connection connection = turnedTo.connection();
+        final Connection connection = selected.connection();
         final Reply reply = answer.kind() == AnswerKind.WELCOME
                 ? Reply.welcome(connection, answer, session, host.journalId(), host.generation())
                 : Reply.of(connection, answer, session);

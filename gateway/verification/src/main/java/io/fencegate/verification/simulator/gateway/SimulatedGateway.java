@@ -18,13 +18,13 @@ import io.fencegate.verification.simulator.disk.DiskListener;
 import io.fencegate.verification.simulator.disk.JournalWriter;
 import io.fencegate.verification.simulator.disk.ProcessDiedException;
 import io.fencegate.verification.simulator.disk.SimulatedDisk;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.fetch.FetchRequest;
 import io.fencegate.verification.simulator.fetch.FetchSource;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +43,10 @@ public final class SimulatedGateway extends Actor {
     private static final int CHECKPOINT_PERCENT = 2;
     private static final int POWER_LOSS_PERCENT = 40;
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final GatewaySettings settings;
-    private final Chance chance;
-    private final FaultTally tally;
+    private final SeededRandom random;
+    private final FaultCounters counters;
     private final History history;
     private final FrontEnd frontEnd;
     private final Map<String, Long> acknowledged = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class SimulatedGateway extends Actor {
     private SimulatedDisk disk;
     private SimulatedDisk backup;
     private long fenceHighest;
-    private long floorTold;
+    private long floorGiven;
     private OffHeapFenceTable fences;
     private JournalWriter journal;
     private Sealer sealer;
@@ -89,37 +89,37 @@ public final class SimulatedGateway extends Actor {
     /**
      * A gateway that is not started.
      *
-     * @param agenda of the world
+     * @param scheduler of the world
      * @param settings of the gateway
-     * @param chance of its syncs, starts and losses
-     * @param tally of what went wrong
+     * @param random of its syncs, starts and losses
+     * @param counters of what went wrong
      * @param history that records and answers are written into
      */
     public SimulatedGateway(
-            final Agenda agenda,
+            final Scheduler scheduler,
             final GatewaySettings settings,
-            final Chance chance,
-            final FaultTally tally,
+            final SeededRandom random,
+            final FaultCounters counters,
             final History history) {
-        this("gateway", agenda, settings, chance, tally, history);
+        this("gateway", scheduler, settings, random, counters, history);
     }
 
     /** Creates a gateway with another name, for a run that has several. */
     public SimulatedGateway(
             final String name,
-            final Agenda agenda,
+            final Scheduler scheduler,
             final GatewaySettings settings,
-            final Chance chance,
-            final FaultTally tally,
+            final SeededRandom random,
+            final FaultCounters counters,
             final History history) {
-        super(name, agenda);
-        this.agenda = agenda;
+        super(name, scheduler);
+        this.scheduler = scheduler;
         this.settings = settings;
-        this.chance = chance;
-        this.tally = tally;
+        this.random = random;
+        this.counters = counters;
         this.history = history;
-        this.disk = new SimulatedDisk(chance.bits());
-        frontEnd = new FrontEnd(settings, chance, new Hosting());
+        this.disk = new SimulatedDisk(random.bits());
+        frontEnd = new FrontEnd(settings, random, new Hosting());
     }
 
     /** Lets a supervisor decide when it serves. */
@@ -130,7 +130,7 @@ public final class SimulatedGateway extends Actor {
     /** Gives it another directory, or a token floor to store at its next start. While the process is down. */
     public void use(final SimulatedDisk other, final long tokenFloor) {
         disk = other;
-        floorTold = tokenFloor;
+        floorGiven = tokenFloor;
         acknowledged.clear();
     }
 
@@ -153,7 +153,7 @@ public final class SimulatedGateway extends Actor {
      * @return whether there was a backup
      */
     public boolean loseDirectory() {
-        floorTold = fenceHighest;
+        floorGiven = fenceHighest;
         disk = backup == null ? new SimulatedDisk(~disk.journalId()) : backup.copy();
         return backup != null;
     }
@@ -200,19 +200,19 @@ public final class SimulatedGateway extends Actor {
         journal = new JournalWriter(disk, settings.disk(), new Writing());
         journal.dieAfter(stepsToLive);
         stepsToLive = Integer.MAX_VALUE;
-        later(chance.between(0, settings.recoveryNs()), this::recover);
+        later(random.between(0, settings.recoveryNs()), this::recover);
     }
 
     private void recover() {
         final FenceRecovery recovery = new FenceRecovery(fences, "simulated", settings.isSealed(), () -> {});
         try {
-            floor = journal.start(floorTold, recovery);
+            floor = journal.start(floorGiven, recovery);
             fences.raiseFloor(floor);
             checkAcknowledgedFences();
             // From now on the directory knows it.
-            floorTold = 0;
+            floorGiven = 0;
         } catch (final ProcessDiedException died) {
-            tally.count(FaultKind.GATEWAY_START_BROKEN);
+            counters.count(FaultKind.GATEWAY_START_BROKEN);
             die();
             return;
         } catch (final RuntimeException refused) {
@@ -257,14 +257,14 @@ public final class SimulatedGateway extends Actor {
     }
 
     private void die() {
-        final boolean isPowerLost = chance.once(POWER_LOSS_PERCENT);
+        final boolean isPowerLost = random.once(POWER_LOSS_PERCENT);
         history.add(event(EventKind.FAULT).word(isPowerLost ? Fault.POWER_LOST : Fault.KILLED));
         kill();
         if (isPowerLost) {
-            disk.losePower(chance);
+            disk.losePower(random);
         }
         if (failure == null) {
-            agenda.after(chance.between(10_000_000L, 2_000_000_000L), this::start);
+            scheduler.after(random.between(10_000_000L, 2_000_000_000L), this::start);
         }
     }
 
@@ -289,23 +289,23 @@ public final class SimulatedGateway extends Actor {
         }
         try {
             frontEnd.doWork(clockNs());
-            if (isServing && chance.once(CHECKPOINT_PERCENT)) {
+            if (isServing && random.once(CHECKPOINT_PERCENT)) {
                 writeCheckpoint();
             }
         } catch (final ProcessDiedException died) {
-            tally.count(FaultKind.GATEWAY_KILLED);
+            counters.count(FaultKind.GATEWAY_KILLED);
             die();
             return;
         }
         syncIfDue();
-        wake(frontEnd.hasRequests() ? chance.between(1_000, 100_000) : TURN_NS);
+        wake(frontEnd.hasRequests() ? random.between(1_000, 100_000) : TURN_NS);
     }
 
     private void writeCheckpoint() {
         try {
-            journal.checkpoint(chance.between(journal.syncedPosition(), journal.position()));
+            journal.checkpoint(random.between(journal.syncedPosition(), journal.position()));
         } catch (final ProcessDiedException died) {
-            tally.count(FaultKind.CHECKPOINT_BROKEN);
+            counters.count(FaultKind.CHECKPOINT_BROKEN);
             throw died;
         }
     }
@@ -321,7 +321,7 @@ public final class SimulatedGateway extends Actor {
         isSyncing = true;
         final long offset = journal.fenceOffset();
         final long position = journal.position();
-        later(chance.between(settings.disk().syncMinNs(), settings.disk().syncMaxNs()), () -> {
+        later(random.between(settings.disk().syncMinNs(), settings.disk().syncMaxNs()), () -> {
             isSyncing = false;
             journal.synced(offset, position);
             if (ceiling != TokenCeiling.UNCHANGED) {
@@ -444,13 +444,13 @@ public final class SimulatedGateway extends Actor {
 
         @Override
         public void onCeilingApplied(final long token) {
-            tally.count(FaultKind.CEILING_APPLIED);
+            counters.count(FaultKind.CEILING_APPLIED);
             history.add(event(EventKind.CEILING_APPLIED).token(token));
         }
 
         @Override
         public void onBatchTorn() {
-            tally.count(FaultKind.BATCH_TORN);
+            counters.count(FaultKind.BATCH_TORN);
         }
 
         @Override

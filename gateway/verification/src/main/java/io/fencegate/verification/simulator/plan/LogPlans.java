@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.plan;
 
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.List;
 
 /**
@@ -43,46 +43,46 @@ final class LogPlans {
     private LogPlans() {}
 
     static void add(final long seed, final boolean isReplicated, final long endNs, final List<Stimulus> stimuli) {
-        final Chance chance = new Chance(seed).of("logs");
+        final SeededRandom random = new SeededRandom(seed).of("logs");
         // A real restore gives the journal a new identity, which the simulated one does not.
         final boolean isRestored = stimuli.stream().anyMatch(stimulus -> stimulus.kind() == StimulusKind.BACK_UP);
-        if (!chance.once(LOGS_PERCENT) || isRestored) {
+        if (!random.once(LOGS_PERCENT) || isRestored) {
             return;
         }
-        for (long i = chance.between(10, 30); i > 0; i--) {
-            stimuli.add(draw(chance.pick(URN), chance.between(0, endNs), chance));
+        for (long i = random.between(10, 30); i > 0; i--) {
+            stimuli.add(draw(random.pick(URN), random.between(0, endNs), random));
         }
         for (final StimulusKind kind : List.of(StimulusKind.TRIM, StimulusKind.DELETE)) {
-            for (long i = chance.once(40) ? chance.between(1, 3) : 0; i > 0; i--) {
-                stimuli.add(draw(kind, chance.between(0, endNs), chance));
+            for (long i = random.once(40) ? random.between(1, 3) : 0; i > 0; i--) {
+                stimuli.add(draw(kind, random.between(0, endNs), random));
             }
         }
-        for (int i = chance.below(3); i > 0; i--) {
-            addTear(isReplicated, chance.between(endNs / 3, endNs), chance, stimuli);
+        for (int i = random.below(3); i > 0; i--) {
+            addTear(isReplicated, random.between(endNs / 3, endNs), random, stimuli);
         }
-        if (isReplicated && chance.once(UNNUMBERED_PERCENT)) {
-            stimuli.add(draw(StimulusKind.UPGRADE_MEMBERS, chance.between(endNs / 4, endNs), chance));
+        if (isReplicated && random.once(UNNUMBERED_PERCENT)) {
+            stimuli.add(draw(StimulusKind.UPGRADE_MEMBERS, random.between(endNs / 4, endNs), random));
         }
     }
 
     /** Every holder appends a batch while a standby follows, and a fault is aimed at the middle of one. */
     private static void addTear(
-            final boolean isReplicated, final long atNs, final Chance chance, final List<Stimulus> stimuli) {
+            final boolean isReplicated, final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
         for (int resource = 0; resource < RESOURCES_MAX; resource++) {
             final boolean isLong = isReplicated && resource < LONG_BATCHES_MAX;
-            stimuli.add(new Stimulus(atNs / 2, StimulusKind.FOLLOW, chance.below(ARGUMENT_BOUND), resource, 0));
+            stimuli.add(new Stimulus(atNs / 2, StimulusKind.FOLLOW, random.below(ARGUMENT_BOUND), resource, 0));
             stimuli.add(new Stimulus(atNs, isLong ? StimulusKind.APPEND_LONG : StimulusKind.APPEND, 0, resource, 0));
         }
-        final StimulusKind fault = chance.pick(isReplicated ? TEARS_REPLICATED : TEARS_SINGLE);
+        final StimulusKind fault = random.pick(isReplicated ? TEARS_REPLICATED : TEARS_SINGLE);
         if (fault == StimulusKind.KILL_GATEWAY_MIDWAY) {
-            stimuli.add(new Stimulus(atNs, fault, chance.below(ARGUMENT_BOUND), 0, chance.between(1, 3)));
+            stimuli.add(new Stimulus(atNs, fault, random.below(ARGUMENT_BOUND), 0, random.between(1, 3)));
         } else {
-            stimuli.add(draw(fault, atNs + chance.between(20, 100) * MILLI_NS, chance));
+            stimuli.add(draw(fault, atNs + random.between(20, 100) * MILLI_NS, random));
         }
     }
 
-    private static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
+    private static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
         return new Stimulus(
-                atNs, kind, chance.below(ARGUMENT_BOUND), chance.below(ARGUMENT_BOUND), Plan.amount(kind, chance));
+                atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), Plan.amount(kind, random));
     }
 }

@@ -2,8 +2,8 @@ package io.fencegate.verification.simulator.plan;
 
 import static io.fencegate.verification.simulator.plan.ReplicatedPlans.draw;
 
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.replica.ReplicaSettings;
-import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,39 +38,39 @@ public final class MemberRollbackPlans {
 
     /** Returns the plan of a seed. */
     public static Plan of(final long seed) {
-        final Chance chance = new Chance(seed).of("member rollback plan");
-        final WorldSettings settings =
-                WorldSettings.draw(chance).with(ReplicaSettings.draw(chance)).withCheckIns(chance.once(20) ? 3 : 1);
+        final SeededRandom random = new SeededRandom(seed).of("member rollback plan");
+        final RunSettings settings =
+                RunSettings.draw(random).with(ReplicaSettings.draw(random)).withCheckIns(random.once(20) ? 3 : 1);
         final List<Stimulus> stimuli = new ArrayList<>();
         for (long atNs = 0; atNs <= END_NS; atNs += SECOND_NS) {
-            stimuli.add(draw(StimulusKind.HAND_OVER, atNs, chance));
-            stimuli.add(draw(StimulusKind.BURST, atNs + SECOND_NS / 2, chance));
+            stimuli.add(draw(StimulusKind.HAND_OVER, atNs, random));
+            stimuli.add(draw(StimulusKind.BURST, atNs + SECOND_NS / 2, random));
         }
         for (final StimulusKind kind : FAULTS) {
-            if (chance.once(FAULT_PERCENT)) {
-                stimuli.add(draw(kind, chance.between(0, END_NS), chance));
+            if (random.once(FAULT_PERCENT)) {
+                stimuli.add(draw(kind, random.between(0, END_NS), random));
             }
         }
-        final StimulusKind rollback = chance.pick(ROLLBACKS);
-        stimuli.add(draw(rollback, chance.between(4 * SECOND_NS, 10 * SECOND_NS), chance));
+        final StimulusKind rollback = random.pick(ROLLBACKS);
+        stimuli.add(draw(rollback, random.between(4 * SECOND_NS, 10 * SECOND_NS), random));
         if (rollback != StimulusKind.ROLL_BACK_MEMBER) {
-            stimuli.add(draw(StimulusKind.RESURRECT, chance.between(16 * SECOND_NS, END_NS), chance));
+            stimuli.add(draw(StimulusKind.RESURRECT, random.between(16 * SECOND_NS, END_NS), random));
         }
-        if (chance.once(60)) {
-            addRebuild(chance.between(2 * SECOND_NS, END_NS - 4 * SECOND_NS), chance, stimuli);
+        if (random.once(60)) {
+            addRebuild(random.between(2 * SECOND_NS, END_NS - 4 * SECOND_NS), random, stimuli);
         }
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
     }
 
     /** A paused holder does not learn that the new sequencer lacks its lease, which the others ask for. */
-    private static void addRebuild(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
-        stimuli.add(draw(StimulusKind.REBUILD_SEQUENCER, atNs, chance));
-        stimuli.add(draw(StimulusKind.PAUSE_CLIENT, atNs, chance));
+    private static void addRebuild(final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
+        stimuli.add(draw(StimulusKind.REBUILD_SEQUENCER, atNs, random));
+        stimuli.add(draw(StimulusKind.PAUSE_CLIENT, atNs, random));
         for (int i = 0; i < 6; i++) {
-            stimuli.add(draw(StimulusKind.ACQUIRE, atNs + chance.between(0, SECOND_NS), chance));
+            stimuli.add(draw(StimulusKind.ACQUIRE, atNs + random.between(0, SECOND_NS), random));
         }
-        stimuli.add(draw(StimulusKind.SNAPSHOT, atNs + chance.between(SECOND_NS, 2 * SECOND_NS), chance));
-        stimuli.add(draw(StimulusKind.KILL_NODE, atNs + chance.between(2 * SECOND_NS, 4 * SECOND_NS), chance));
+        stimuli.add(draw(StimulusKind.SNAPSHOT, atNs + random.between(SECOND_NS, 2 * SECOND_NS), random));
+        stimuli.add(draw(StimulusKind.KILL_NODE, atNs + random.between(2 * SECOND_NS, 4 * SECOND_NS), random));
     }
 }

@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.plan;
 
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -17,7 +17,7 @@ import java.util.Set;
  * @param settings of the world
  * @param stimuli in the order of their times
  */
-public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
+public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int FLOORS_PERCENT = 30;
     private static final int FLOORS_MAX = 4;
@@ -36,11 +36,11 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
      * @return always the same of the same seed
      */
     public static Plan of(final long seed) {
-        final Chance chance = new Chance(seed).of("plan");
-        final WorldSettings settings = WorldSettings.draw(chance);
+        final SeededRandom random = new SeededRandom(seed).of("plan");
+        final RunSettings settings = RunSettings.draw(random);
         final Set<StimulusKind> kinds = EnumSet.noneOf(StimulusKind.class);
         for (final StimulusKind kind : StimulusKind.values()) {
-            if (!kind.isFault() || chance.once(45)) {
+            if (!kind.isFault() || random.once(45)) {
                 kinds.add(kind);
             }
         }
@@ -50,35 +50,35 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
                 urn.add(kind);
             }
         }
-        final long endNs = chance.between(4, 18) * SECOND_NS;
-        final int count = (int) chance.between(20, 140);
+        final long endNs = random.between(4, 18) * SECOND_NS;
+        final int count = (int) random.between(20, 140);
         final List<Stimulus> stimuli = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            final StimulusKind kind = chance.pick(urn);
+            final StimulusKind kind = random.pick(urn);
             stimuli.add(new Stimulus(
-                    chance.between(0, endNs),
+                    random.between(0, endNs),
                     kind,
-                    chance.below(1 << 16),
-                    chance.below(1 << 16),
-                    amount(kind, chance)));
+                    random.below(1 << 16),
+                    random.below(1 << 16),
+                    amount(kind, random)));
         }
-        addAlone(StimulusKind.RAISE_FLOOR, FLOORS_PERCENT, FLOORS_MAX, new Chance(seed).of("floor"), endNs, stimuli);
-        addAlone(StimulusKind.CHANGE_LIMIT, LIMITS_PERCENT, LIMITS_MAX, new Chance(seed).of("limit"), endNs, stimuli);
+        addAlone(StimulusKind.RAISE_FLOOR, FLOORS_PERCENT, FLOORS_MAX, new SeededRandom(seed).of("floor"), endNs, stimuli);
+        addAlone(StimulusKind.CHANGE_LIMIT, LIMITS_PERCENT, LIMITS_MAX, new SeededRandom(seed).of("limit"), endNs, stimuli);
         addAlone(
                 StimulusKind.TAKE_OVER,
                 TAKE_OVERS_PERCENT,
                 TAKE_OVERS_MAX,
-                new Chance(seed).of("take over"),
+                new SeededRandom(seed).of("take over"),
                 endNs,
                 stimuli);
         // A single simulated node never reaches the feature level of the registry.
         if (settings.cluster().nodes() > 1) {
-            addAlone(StimulusKind.INIT, INITS_PERCENT, INITS_MAX, new Chance(seed).of("init"), endNs, stimuli);
+            addAlone(StimulusKind.INIT, INITS_PERCENT, INITS_MAX, new SeededRandom(seed).of("init"), endNs, stimuli);
         }
-        addLosses(new Chance(seed).of("directory"), endNs, stimuli);
+        addLosses(new SeededRandom(seed).of("directory"), endNs, stimuli);
         LogPlans.add(seed, false, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
-        return new Plan(seed, settings.withCeiling(new Chance(seed).of("ceiling")), List.copyOf(stimuli));
+        return new Plan(seed, settings.withCeiling(new SeededRandom(seed).of("ceiling")), List.copyOf(stimuli));
     }
 
     /** By a chance of their own, so that worlds without them are as they would be. */
@@ -86,40 +86,40 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
             final StimulusKind kind,
             final int percent,
             final int countMax,
-            final Chance chance,
+            final SeededRandom random,
             final long endNs,
             final List<Stimulus> stimuli) {
-        final long count = chance.once(percent) ? chance.between(1, countMax) : 0;
+        final long count = random.once(percent) ? random.between(1, countMax) : 0;
         for (long i = 0; i < count; i++) {
             stimuli.add(new Stimulus(
-                    chance.between(0, endNs),
+                    random.between(0, endNs),
                     kind,
-                    chance.below(1 << 16),
-                    chance.below(1 << 16),
-                    chance.between(0, 1 << 20)));
+                    random.below(1 << 16),
+                    random.below(1 << 16),
+                    random.between(0, 1 << 20)));
         }
     }
 
-    private static void addLosses(final Chance chance, final long endNs, final List<Stimulus> stimuli) {
-        if (chance.once(LOSSES_PERCENT)) {
-            final long copiedNs = chance.between(0, endNs);
+    private static void addLosses(final SeededRandom random, final long endNs, final List<Stimulus> stimuli) {
+        if (random.once(LOSSES_PERCENT)) {
+            final long copiedNs = random.between(0, endNs);
             stimuli.add(new Stimulus(copiedNs, StimulusKind.BACK_UP, 0, 0, 0));
             stimuli.add(new Stimulus(
-                    chance.between(0, endNs), StimulusKind.LOSE_DIRECTORY, 0, 0, chance.between(1, 2 * SECOND_NS)));
+                    random.between(0, endNs), StimulusKind.LOSE_DIRECTORY, 0, 0, random.between(1, 2 * SECOND_NS)));
         }
     }
 
-    static long amount(final StimulusKind kind, final Chance chance) {
+    static long amount(final StimulusKind kind, final SeededRandom random) {
         return switch (kind) {
-            case WRITE -> chance.between(1, 12);
-            case ACQUIRE -> chance.once(60) ? chance.between(500, 8000) : 0;
-            case LOSE_SUFFIX -> chance.between(1, 12);
-            case KILL_GATEWAY_MIDWAY -> chance.between(0, 12);
-            case JUMP_CLOCK -> chance.between(-20_000, 20_000);
-            case FORGE, REPLAY -> chance.between(0, 1 << 20);
+            case WRITE -> random.between(1, 12);
+            case ACQUIRE -> random.once(60) ? random.between(500, 8000) : 0;
+            case LOSE_SUFFIX -> random.between(1, 12);
+            case KILL_GATEWAY_MIDWAY -> random.between(0, 12);
+            case JUMP_CLOCK -> random.between(-20_000, 20_000);
+            case FORGE, REPLAY -> random.between(0, 1 << 20);
             case PAUSE_CLIENT, PAUSE_GATEWAY, PAUSE_NODE, CUT, CUT_OFF, LIMP ->
-                chance.once(50) ? chance.between(1, SECOND_NS) : chance.between(SECOND_NS, 12 * SECOND_NS);
-            default -> chance.between(1, 2 * SECOND_NS);
+                random.once(50) ? random.between(1, SECOND_NS) : random.between(SECOND_NS, 12 * SECOND_NS);
+            default -> random.between(1, 2 * SECOND_NS);
         };
     }
 

@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.plan;
 
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.replica.ReplicaSettings;
-import io.fencegate.verification.simulator.world.Chance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,27 +27,27 @@ public final class ReplicatedPlans {
      * @return the same plan for the same seed
      */
     public static Plan of(final long seed) {
-        final Chance chance = new Chance(seed).of("replicated plan");
-        final WorldSettings settings = WorldSettings.draw(chance).with(ReplicaSettings.draw(chance));
+        final SeededRandom random = new SeededRandom(seed).of("replicated plan");
+        final RunSettings settings = RunSettings.draw(random).with(ReplicaSettings.draw(random));
         final List<StimulusKind> urn = new ArrayList<>();
         for (final StimulusKind kind : StimulusKind.values()) {
-            if (!kind.isFault() || chance.once(FAULT_PERCENT)) {
+            if (!kind.isFault() || random.once(FAULT_PERCENT)) {
                 urn.addAll(Collections.nCopies(weight(kind), kind));
             }
         }
-        final long endNs = chance.between(4, 12) * SECOND_NS;
+        final long endNs = random.between(4, 12) * SECOND_NS;
         final List<Stimulus> stimuli = new ArrayList<>();
         for (int i = 0; i < settings.resources(); i++) {
             stimuli.add(new Stimulus(0, StimulusKind.ACQUIRE, i, i, 0));
         }
-        for (long i = chance.between(15, 70); i > 0; i--) {
-            stimuli.add(draw(chance.pick(urn), chance.between(0, endNs), chance));
+        for (long i = random.between(15, 70); i > 0; i--) {
+            stimuli.add(draw(random.pick(urn), random.between(0, endNs), random));
         }
-        for (int i = chance.below(3); i > 0; i--) {
-            addFailover(chance.between(2 * SECOND_NS, endNs), chance, stimuli);
+        for (int i = random.below(3); i > 0; i--) {
+            addFailover(random.between(2 * SECOND_NS, endNs), random, stimuli);
         }
         if (Math.floorMod(seed, 10) == 3) {
-            addRollback(chance.between(SECOND_NS, endNs), chance, stimuli);
+            addRollback(random.between(SECOND_NS, endNs), random, stimuli);
         }
         LogPlans.add(seed, true, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
@@ -55,44 +55,44 @@ public final class ReplicatedPlans {
     }
 
     /** The leader appends alone. Its successor may then be muted, just as the old leader is heard again. */
-    private static void addFailover(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
+    private static void addFailover(final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
         stimuli.add(new Stimulus(atNs - SECOND_NS / 2, StimulusKind.BURST, 0, 0, 3));
-        stimuli.add(new Stimulus(atNs, StimulusKind.ISOLATE_LEADER, 0, 0, chance.between(2, 5) * SECOND_NS));
-        final boolean isQuiet = chance.once(30);
+        stimuli.add(new Stimulus(atNs, StimulusKind.ISOLATE_LEADER, 0, 0, random.between(2, 5) * SECOND_NS));
+        final boolean isQuiet = random.once(30);
         if (isQuiet) {
             // One client moves to the successor, while the others stay with a leader that has nothing in flight.
             stimuli.add(new Stimulus(atNs, StimulusKind.BREAK_CONNECTION, 0, 0, 0));
         } else {
-            stimuli.add(new Stimulus(atNs, StimulusKind.BURST, 0, 0, chance.between(8, 16)));
+            stimuli.add(new Stimulus(atNs, StimulusKind.BURST, 0, 0, random.between(8, 16)));
         }
-        if (!isQuiet && chance.once(85)) {
-            stimuli.add(draw(StimulusKind.MUTE_SUCCESSOR, atNs, chance));
+        if (!isQuiet && random.once(85)) {
+            stimuli.add(draw(StimulusKind.MUTE_SUCCESSOR, atNs, random));
         }
         for (int i = 1; i <= 4; i++) {
-            stimuli.add(new Stimulus(atNs + chance.between(0, 3 * SECOND_NS), StimulusKind.BURST, 0, 0, 2));
+            stimuli.add(new Stimulus(atNs + random.between(0, 3 * SECOND_NS), StimulusKind.BURST, 0, 0, 2));
         }
         // Faults stop after the last stimulus.
-        stimuli.add(draw(StimulusKind.READ, atNs + 4 * SECOND_NS, chance));
+        stimuli.add(draw(StimulusKind.READ, atNs + 4 * SECOND_NS, random));
     }
 
     /** The members see each other's logs grow after the snapshot, and again while one of them is cut off. */
-    private static void addRollback(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
-        stimuli.add(draw(StimulusKind.ROLL_BACK_MEMBER, atNs, chance));
+    private static void addRollback(final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
+        stimuli.add(draw(StimulusKind.ROLL_BACK_MEMBER, atNs, random));
         for (int i = 0; i < 6; i++) {
             stimuli.add(new Stimulus(atNs + i * SECOND_NS / 2, StimulusKind.BURST, 0, 0, 2));
         }
         stimuli.add(new Stimulus(atNs + 5 * SECOND_NS, StimulusKind.BURST, 0, 0, 2));
     }
 
-    static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
+    static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
         final long amount = switch (kind) {
-            case BURST -> chance.between(1, 4);
+            case BURST -> random.between(1, 4);
             case ISOLATE_LEADER, MUTE_LEADER, MUTE_SUCCESSOR, SPLIT_MEMBERS, FILL_DISK ->
-                chance.between(SECOND_NS / 2, 4 * SECOND_NS);
-            case ROLL_BACK_MEMBER -> chance.between(SECOND_NS, 3 * SECOND_NS);
-            default -> Plan.amount(kind, chance);
+                random.between(SECOND_NS / 2, 4 * SECOND_NS);
+            case ROLL_BACK_MEMBER -> random.between(SECOND_NS, 3 * SECOND_NS);
+            default -> Plan.amount(kind, random);
         };
-        return new Stimulus(atNs, kind, chance.below(ARGUMENT_BOUND), chance.below(ARGUMENT_BOUND), amount);
+        return new Stimulus(atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), amount);
     }
 
     private static int weight(final StimulusKind kind) {

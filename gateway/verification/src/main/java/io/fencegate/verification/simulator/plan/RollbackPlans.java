@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.plan;
 
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,27 +49,27 @@ public final class RollbackPlans {
 
     /** Returns the plan of a seed. */
     public static Plan of(final long seed) {
-        final Chance chance = new Chance(seed).of("rollback plan");
-        final WorldSettings settings =
-                WorldSettings.draw(chance).withCeiling(chance).withCheckIns(chance.once(20) ? 3 : 1);
-        final long endNs = chance.between(15, 35) * SECOND_NS;
+        final SeededRandom random = new SeededRandom(seed).of("rollback plan");
+        final RunSettings settings =
+                RunSettings.draw(random).withCeiling(random).withCheckIns(random.once(20) ? 3 : 1);
+        final long endNs = random.between(15, 35) * SECOND_NS;
         final List<Stimulus> stimuli = new ArrayList<>();
-        add(StimulusKind.HAND_OVER, chance.between(10, 60), endNs, chance, stimuli);
-        add(StimulusKind.WRITE, chance.between(0, 15), endNs, chance, stimuli);
-        add(StimulusKind.BACK_UP, chance.between(0, 2), endNs, chance, stimuli);
+        add(StimulusKind.HAND_OVER, random.between(10, 60), endNs, random, stimuli);
+        add(StimulusKind.WRITE, random.between(0, 15), endNs, random, stimuli);
+        add(StimulusKind.BACK_UP, random.between(0, 2), endNs, random, stimuli);
         // A snapshot of the whole deployment.
-        final long savedNs = chance.between(endNs / 8, endNs / 3);
-        stimuli.add(draw(StimulusKind.BACK_UP, savedNs, chance));
-        stimuli.add(draw(StimulusKind.SAVE_SEQUENCER, savedNs, chance));
-        add(StimulusKind.SAVE_SEQUENCER, chance.once(30) ? 1 : 0, endNs, chance, stimuli);
+        final long savedNs = random.between(endNs / 8, endNs / 3);
+        stimuli.add(draw(StimulusKind.BACK_UP, savedNs, random));
+        stimuli.add(draw(StimulusKind.SAVE_SEQUENCER, savedNs, random));
+        add(StimulusKind.SAVE_SEQUENCER, random.once(30) ? 1 : 0, endNs, random, stimuli);
         for (final StimulusKind kind : SEQUENCER_LOSSES) {
-            add(kind, chance.once(SEQUENCER_LOSS_PERCENT) ? 1 : 0, endNs, chance, stimuli);
+            add(kind, random.once(SEQUENCER_LOSS_PERCENT) ? 1 : 0, endNs, random, stimuli);
         }
         for (final StimulusKind kind : CRASHES) {
-            add(kind, chance.once(FAULT_PERCENT) ? chance.between(1, 2) : 0, endNs, chance, stimuli);
+            add(kind, random.once(FAULT_PERCENT) ? random.between(1, 2) : 0, endNs, random, stimuli);
         }
-        for (long i = chance.once(ROLLBACKS_PERCENT) ? chance.between(1, 4) : 0; i > 0; i--) {
-            addRollback(chance.pick(ROLLBACKS), chance.between(endNs / 5, endNs), chance, stimuli);
+        for (long i = random.once(ROLLBACKS_PERCENT) ? random.between(1, 4) : 0; i > 0; i--) {
+            addRollback(random.pick(ROLLBACKS), random.between(endNs / 5, endNs), random, stimuli);
         }
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
@@ -79,34 +79,34 @@ public final class RollbackPlans {
             final StimulusKind kind,
             final long count,
             final long endNs,
-            final Chance chance,
+            final SeededRandom random,
             final List<Stimulus> stimuli) {
         for (long i = 0; i < count; i++) {
-            stimuli.add(draw(kind, chance.between(0, endNs), chance));
+            stimuli.add(draw(kind, random.between(0, endNs), random));
         }
     }
 
     /** Random faults rarely follow a rollback closely enough to meet the refusal or the floor that it leads to. */
     private static void addRollback(
-            final StimulusKind kind, final long atNs, final Chance chance, final List<Stimulus> stimuli) {
-        stimuli.add(draw(kind, atNs, chance));
-        if (chance.once(SEQUEL_PERCENT)) {
-            final StimulusKind loss = chance.once(50) ? StimulusKind.AMNESIA : StimulusKind.ROLL_BACK_SEQUENCER;
-            final long delayNs = kind == StimulusKind.RESTORE ? 0 : chance.between(2 * SECOND_NS, 5 * SECOND_NS);
-            stimuli.add(draw(loss, atNs + delayNs, chance));
+            final StimulusKind kind, final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
+        stimuli.add(draw(kind, atNs, random));
+        if (random.once(SEQUEL_PERCENT)) {
+            final StimulusKind loss = random.once(50) ? StimulusKind.AMNESIA : StimulusKind.ROLL_BACK_SEQUENCER;
+            final long delayNs = kind == StimulusKind.RESTORE ? 0 : random.between(2 * SECOND_NS, 5 * SECOND_NS);
+            stimuli.add(draw(loss, atNs + delayNs, random));
         }
         if (kind == StimulusKind.RESTORE) {
             for (int i = 0; i < 6; i++) {
-                stimuli.add(draw(StimulusKind.HAND_OVER, atNs + chance.between(0, 6 * SECOND_NS), chance));
+                stimuli.add(draw(StimulusKind.HAND_OVER, atNs + random.between(0, 6 * SECOND_NS), random));
             }
         }
-        if (kind != StimulusKind.ROLL_BACK && chance.once(SEQUEL_PERCENT)) {
-            stimuli.add(draw(StimulusKind.RESURRECT, atNs + chance.between(3 * SECOND_NS, 8 * SECOND_NS), chance));
+        if (kind != StimulusKind.ROLL_BACK && random.once(SEQUEL_PERCENT)) {
+            stimuli.add(draw(StimulusKind.RESURRECT, atNs + random.between(3 * SECOND_NS, 8 * SECOND_NS), random));
         }
     }
 
-    private static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
-        final long amount = Plan.amount(kind == StimulusKind.CUT_CHECK_INS ? StimulusKind.CUT : kind, chance);
-        return new Stimulus(atNs, kind, chance.below(ARGUMENT_BOUND), chance.below(ARGUMENT_BOUND), amount);
+    private static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
+        final long amount = Plan.amount(kind == StimulusKind.CUT_CHECK_INS ? StimulusKind.CUT : kind, random);
+        return new Stimulus(atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), amount);
     }
 }

@@ -6,9 +6,9 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,16 +22,16 @@ final class AcknowledgedRecords {
     private static final String ACTOR = "gateway";
 
     private final Map<Integer, String> names = new HashMap<>();
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final History history;
-    private final FaultTally tally;
+    private final FaultCounters counters;
     private long position = SimulatedJournal.START.position();
     private long fenceHighest;
 
-    AcknowledgedRecords(final Agenda agenda, final History history, final FaultTally tally) {
-        this.agenda = agenda;
+    AcknowledgedRecords(final Scheduler scheduler, final History history, final FaultCounters counters) {
+        this.scheduler = scheduler;
         this.history = history;
-        this.tally = tally;
+        this.counters = counters;
     }
 
     void onAcknowledged(final SimulatedJournal journal, final long acknowledged) {
@@ -53,7 +53,7 @@ final class AcknowledgedRecords {
 
     void onOpened(final String resource, final Answer answer) {
         fenceHighest = Math.max(fenceHighest, answer.token());
-        history.add(Event.at(agenda.nowNs(), ACTOR, EventKind.OPEN_ANSWERED)
+        history.add(Event.at(scheduler.nowNs(), ACTOR, EventKind.OPEN_ANSWERED)
                 .resource(resource)
                 .clientId(answer.clientId())
                 .token(answer.token())
@@ -75,14 +75,14 @@ final class AcknowledgedRecords {
         } else if (record.kind() == RecordView.Kind.RESOURCE_TRIMMED) {
             history.add(event(EventKind.TRIMMED, record).offset(record.offsetTrimmed()));
         } else if (record.kind() == RecordView.Kind.OFFSETS_ASSIGNED && !record.isNumbering()) {
-            tally.count(FaultKind.OFFSETS_ASSIGNED);
+            counters.count(FaultKind.OFFSETS_ASSIGNED);
             history.add(event(EventKind.OFFSETS_ASSIGNED, record).offset(record.offsetNext()));
             history.add(event(EventKind.TRIMMED, record).offset(record.offsetTrimmed()));
         }
     }
 
     private EventBuilder event(final EventKind kind, final RecordView record) {
-        return Event.at(agenda.nowNs(), ACTOR, kind)
+        return Event.at(scheduler.nowNs(), ACTOR, kind)
                 .resource(names.get(record.handle()))
                 .token(record.token())
                 .record(record.generation(), record.position());

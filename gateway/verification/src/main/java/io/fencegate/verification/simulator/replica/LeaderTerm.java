@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.cluster.rules.QuorumTracker;
-import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.Arrays;
 
 /**
@@ -54,7 +54,7 @@ final class LeaderTerm {
         onPosition(memberId, term, logEnd, nowNs);
         final int position = Math.max(committed, Math.min(logEnd, ofMajority(reported)));
         if (position > committed && isReady() && position > ofMajority(reportedInTerm)) {
-            context.tally().count(FaultKind.COMMITTED_BY_OLD_TERM);
+            context.counters().count(FaultKind.COMMITTED_BY_OLD_TERM);
         }
         tracker.onConfirmation(memberId, term, term, position, isLowOnSpace);
         return position;

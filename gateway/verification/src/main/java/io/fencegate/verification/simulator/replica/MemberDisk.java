@@ -128,20 +128,20 @@ final class MemberDisk implements ReplicaJournal {
     /** Most members have lost the start of their history to retention by the time that they count offsets. */
     void upgrade() {
         isUpgraded = true;
-        if (journal != null && context.chance().once(INCOMPLETE_HISTORY_PERCENT)) {
-            final long position = context.chance().between(SimulatedJournal.START.position(), journal.position());
-            journal.startHistoryAt(position, context.chance().between(1, PROVISIONAL_OFFSET_MAX));
+        if (journal != null && context.random().once(INCOMPLETE_HISTORY_PERCENT)) {
+            final long position = context.random().between(SimulatedJournal.START.position(), journal.position());
+            journal.startHistoryAt(position, context.random().between(1, PROVISIONAL_OFFSET_MAX));
         }
     }
 
     /** Makes the disk low on space from now on, and full after a delay. */
     void fill(final long delayNs, final long durationNs) {
-        fullFromNs = context.agenda().nowNs() + delayNs;
-        lowUntilNs = context.agenda().nowNs() + durationNs;
+        fullFromNs = context.scheduler().nowNs() + delayNs;
+        lowUntilNs = context.scheduler().nowNs() + durationNs;
     }
 
     boolean isLowOnSpace() {
-        return context.agenda().nowNs() < lowUntilNs;
+        return context.scheduler().nowNs() < lowUntilNs;
     }
 
     /** What a leader may spend on snapshots while a majority is low on space. */
@@ -150,7 +150,7 @@ final class MemberDisk implements ReplicaJournal {
     }
 
     boolean isFull() {
-        return isLowOnSpace() && context.agenda().nowNs() >= fullFromNs;
+        return isLowOnSpace() && context.scheduler().nowNs() >= fullFromNs;
     }
 
     void dieAfter(final int appends) {

@@ -1,11 +1,11 @@
 package io.fencegate.verification.simulator.replica;
 
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
-import io.fencegate.verification.simulator.world.Network;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.List;
 import java.util.function.BiPredicate;
 
@@ -18,10 +18,10 @@ import java.util.function.BiPredicate;
 public final class MemberLinks {
     private static final int CUT_PERCENT = 45;
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final Network network;
-    private final Chance chance;
-    private final FaultTally tally;
+    private final SeededRandom random;
+    private final FaultCounters counters;
     private final List<? extends Actor> members;
     private final boolean[][] isCut = new boolean[ReplicaSettings.MEMBERS_MAX][ReplicaSettings.MEMBERS_MAX];
     private long cutUntilNs;
@@ -31,15 +31,15 @@ public final class MemberLinks {
     private int clusterId;
 
     MemberLinks(
-            final Agenda agenda,
+            final Scheduler scheduler,
             final Network network,
-            final Chance chance,
-            final FaultTally tally,
+            final SeededRandom random,
+            final FaultCounters counters,
             final List<? extends Actor> members) {
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.network = network;
-        this.chance = chance;
-        this.tally = tally;
+        this.random = random;
+        this.counters = counters;
         this.members = members;
     }
 
@@ -61,7 +61,7 @@ public final class MemberLinks {
 
     /** Cuts random links, each in one direction. @param durationNs from now */
     public void split(final long durationNs) {
-        partition(FaultKind.MEMBERS_SPLIT, durationNs, (from, to) -> chance.once(CUT_PERCENT));
+        partition(FaultKind.MEMBERS_SPLIT, durationNs, (from, to) -> random.once(CUT_PERCENT));
     }
 
     /** Ends the partition, and allows no further one. */
@@ -83,7 +83,7 @@ public final class MemberLinks {
         final long durationNs = successorMutedNs;
         successorMutedNs = 0;
         if (durationNs > 0) {
-            agenda.after(successorDelayNs, () -> mute(member, durationNs));
+            scheduler.after(successorDelayNs, () -> mute(member, durationNs));
         }
     }
 
@@ -97,7 +97,7 @@ public final class MemberLinks {
 
     void send(final int from, final int to, final MemberMessage message) {
         final int ofCluster = clusterId;
-        agenda.after(network.delayNs(members.get(from), members.get(to)), () -> {
+        scheduler.after(network.delayNs(members.get(from), members.get(to)), () -> {
             if (isOpen(from, to) && ofCluster == clusterId) {
                 members.get(to).deliver(message);
             }
@@ -114,7 +114,7 @@ public final class MemberLinks {
 
     private boolean isOpen(final int from, final int to) {
         return isHealed
-                || !(isCut[from][to] && agenda.nowNs() < cutUntilNs)
+                || !(isCut[from][to] && scheduler.nowNs() < cutUntilNs)
                         && network.isOpen(members.get(from), members.get(to));
     }
 
@@ -122,8 +122,8 @@ public final class MemberLinks {
         if (isHealed) {
             return;
         }
-        tally.count(kind);
-        cutUntilNs = agenda.nowNs() + durationNs;
+        counters.count(kind);
+        cutUntilNs = scheduler.nowNs() + durationNs;
         for (int from = 0; from < members.size(); from++) {
             for (int to = 0; to < members.size(); to++) {
                 isCut[from][to] = from != to && cuts.test(from, to);

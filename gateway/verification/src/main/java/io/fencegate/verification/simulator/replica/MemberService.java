@@ -10,9 +10,9 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.gateway.FrontEnd;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -81,7 +81,7 @@ final class MemberService implements AutoCloseable {
         applied = disk.log().newestSnapshot().position();
         writerSession = snapshot.writerSession();
         fences.isNumbered(disk.isNumberedAtStart());
-        final LogPoint end = disk.journal().recover(fences, sealer.hasKey(), context.tally());
+        final LogPoint end = disk.journal().recover(fences, sealer.hasKey(), context.counters());
         state = new ReplicaState(fences, disk, end, sealer.hasKey());
         snapshot.restore(state);
     }
@@ -141,7 +141,7 @@ final class MemberService implements AutoCloseable {
     }
 
     void stallLog(final long durationNs) {
-        stalledUntilNs = context.agenda().nowNs() + durationNs;
+        stalledUntilNs = context.scheduler().nowNs() + durationNs;
     }
 
     void lookForKeys() {
@@ -193,7 +193,7 @@ final class MemberService implements AutoCloseable {
     private boolean isLowOnSpace() {
         final boolean isLow = quorum.isLowOnSpace();
         if (isLow) {
-            context.tally().count(FaultKind.MAJORITY_LOW_ON_SPACE);
+            context.counters().count(FaultKind.MAJORITY_LOW_ON_SPACE);
         }
         return isLow;
     }
@@ -221,22 +221,22 @@ final class MemberService implements AutoCloseable {
 
     private void countIfInBatch(final FaultKind situation) {
         if (state.partialBatch().capacity() > 0) {
-            context.tally().count(situation);
+            context.counters().count(situation);
         }
     }
 
     private boolean tryAppend(final DirectBuffer buffer, final int offset, final int length) {
-        if (context.agenda().nowNs() < stalledUntilNs
-                || context.chance().once(context.settings().backPressurePercent())) {
-            context.tally().count(FaultKind.LOG_BACK_PRESSURE);
+        if (context.scheduler().nowNs() < stalledUntilNs
+                || context.random().once(context.settings().backPressurePercent())) {
+            context.counters().count(FaultKind.LOG_BACK_PRESSURE);
             isBackPressured = true;
             return false;
         }
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         consensus.append(RaftEntry.Kind.BATCH, ownSession, bytes);
-        if (length > LONG_ENTRY_LENGTH && context.chance().once(LONG_ENTRY_STALL_PERCENT)) {
-            stallLog(context.chance().between(1, LONG_ENTRY_STALL_MAX_NS));
+        if (length > LONG_ENTRY_LENGTH && context.random().once(LONG_ENTRY_STALL_PERCENT)) {
+            stallLog(context.random().between(1, LONG_ENTRY_STALL_MAX_NS));
         }
         return true;
     }

@@ -57,7 +57,7 @@ final class ProgressWatch {
 
     /** Raises the stamp of a member that takes part in Raft, and compares. Marks a disk that was rolled back. */
     void poll(final boolean isOpen) {
-        final long nowNs = context.agenda().nowNs();
+        final long nowNs = context.scheduler().nowNs();
         if (nowNs < compareAtNs || !announces(disk)) {
             return;
         }

@@ -1,12 +1,12 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
-import io.fencegate.verification.simulator.world.Network;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,25 +19,25 @@ public final class ReplicaCluster {
     /**
      * Creates members that are not started, with empty logs and copies of one new journal.
      *
-     * @param agenda virtual time
+     * @param scheduler virtual time
      * @param network between all processes
      * @param settings of replication
      * @param gateway the settings of each member's event loop
-     * @param chance of timeouts and faults
-     * @param tally counts faults and rare schedules
+     * @param random of timeouts and faults
+     * @param counters counts faults and rare schedules
      * @param history takes the acknowledged records
      */
     public ReplicaCluster(
-            final Agenda agenda,
+            final Scheduler scheduler,
             final Network network,
             final ReplicaSettings settings,
             final GatewaySettings gateway,
-            final Chance chance,
-            final FaultTally tally,
+            final SeededRandom random,
+            final FaultCounters counters,
             final History history) {
-        final MemberLinks links = new MemberLinks(agenda, network, chance, tally, members);
+        final MemberLinks links = new MemberLinks(scheduler, network, random, counters, members);
         context = new MemberContext(
-                agenda, settings, gateway, links, chance, tally, new AcknowledgedRecords(agenda, history, tally));
+                scheduler, settings, gateway, links, random, counters, new AcknowledgedRecords(scheduler, history, counters));
         for (int id = 0; id < settings.members(); id++) {
             members.add(new SimulatedMember(context, id, members));
         }
@@ -73,7 +73,7 @@ public final class ReplicaCluster {
             final int limit = logs.stream().mapToInt(RaftLog::purgeLimit).min().orElseThrow();
             for (final RaftLog log : logs) {
                 if (log.purge(limit)) {
-                    context.tally().count(FaultKind.LOG_PURGED);
+                    context.counters().count(FaultKind.LOG_PURGED);
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 
 /**
  * The settings of a replicated gateway in one simulation run. Immutable.
@@ -27,17 +27,17 @@ public record ReplicaSettings(
 
     private static final long MILLI_NS = 1_000_000L;
 
-    /** Draws settings. @param chance of the plan @return the settings */
-    public static ReplicaSettings draw(final Chance chance) {
-        final long heartbeatNs = chance.between(150, 250) * MILLI_NS;
-        final long timeoutNs = chance.between(3, 4) * heartbeatNs;
+    /** Draws settings. @param random of the plan @return the settings */
+    public static ReplicaSettings draw(final SeededRandom random) {
+        final long heartbeatNs = random.between(150, 250) * MILLI_NS;
+        final long timeoutNs = random.between(3, 4) * heartbeatNs;
         return new ReplicaSettings(
-                chance.once(70) ? 3 : MEMBERS_MAX,
+                random.once(70) ? 3 : MEMBERS_MAX,
                 heartbeatNs,
                 timeoutNs,
-                chance.once(50) ? timeoutNs : timeoutNs * chance.between(2, 6),
-                chance.once(25) ? chance.below(50) : 0,
-                chance.once(25) ? 512 : BUFFER_SLACK_MAX);
+                random.once(50) ? timeoutNs : timeoutNs * random.between(2, 6),
+                random.once(25) ? random.below(50) : 0,
+                random.once(25) ? 512 : BUFFER_SLACK_MAX);
     }
 
     /** {@return whether the gateway has several members} */

@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.cluster.rules.SetAsideRule;
-import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +60,7 @@ final class Seeding {
                 final long voteTerm =
                         logs.stream().mapToLong(RaftLog::voteTerm).max().orElseThrow();
                 disk.log(source.copy(peer.committed(), voteTerm));
-                context.tally().count(FaultKind.LOG_COPIED);
+                context.counters().count(FaultKind.LOG_COPIED);
                 return true;
             }
         }
@@ -77,7 +77,7 @@ final class Seeding {
             return false;
         }
         disk.journal(donor.disk().journal().copy());
-        context.tally().count(FaultKind.JOURNAL_COPIED);
+        context.counters().count(FaultKind.JOURNAL_COPIED);
         return true;
     }
 

@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.cluster.rules.QuorumTracker;
-import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.environment.FaultKind;
 
 /**
  * A model of one member's Aeron consensus module, behind its filter of stale leaders. Unlike Raft, it truncates its log
@@ -155,7 +155,7 @@ final class SimulatedConsensus {
     private void checkLeadership(final long nowNs) {
         final QuorumTracker tracker = leaderTerm.tracker();
         if (tracker.isOutdated()) {
-            context.tally().count(FaultKind.STEPPED_DOWN_FOR_VOTE);
+            context.counters().count(FaultKind.STEPPED_DOWN_FOR_VOTE);
             log.onVote(tracker.voteTermHighest());
             enter(State.CANVASS, nowNs);
         } else if (leaderTerm.hearsMajority(nowNs)) {
@@ -197,7 +197,7 @@ final class SimulatedConsensus {
                 log.onTerm(vote.term());
                 enter(State.LEADER, nowNs);
                 leaderTerm = new LeaderTerm(context, memberId, vote.term(), nowNs);
-                context.tally().count(FaultKind.MEMBER_ELECTED);
+                context.counters().count(FaultKind.MEMBER_ELECTED);
                 context.links().onElected(memberId);
             }
         }
@@ -231,8 +231,8 @@ final class SimulatedConsensus {
         }
         if (state != State.FOLLOWER
                 && append.term() < log.voteTerm()
-                && !context.chance().once(LATE_FILTER_PERCENT)) {
-            context.tally().count(FaultKind.OLD_LEADER_REFUSED);
+                && !context.random().once(LATE_FILTER_PERCENT)) {
+            context.counters().count(FaultKind.OLD_LEADER_REFUSED);
             context.links()
                     .send(
                             memberId,
@@ -251,7 +251,7 @@ final class SimulatedConsensus {
             }
         }
         if (state != State.FOLLOWER && append.term() < log.voteTerm()) {
-            context.tally().count(FaultKind.OLD_LEADER_REJOINED);
+            context.counters().count(FaultKind.OLD_LEADER_REJOINED);
         }
         log.onTerm(append.term());
         for (int position = kept; position < append.end(); position++) {
@@ -276,6 +276,6 @@ final class SimulatedConsensus {
         sent = null;
         heartbeatNs = nowNs;
         deadlineNs =
-                nowNs + (next == State.LEADER ? intervalNs : context.chance().between(intervalNs / 2, 2 * intervalNs));
+                nowNs + (next == State.LEADER ? intervalNs : context.random().between(intervalNs / 2, 2 * intervalNs));
     }
 }

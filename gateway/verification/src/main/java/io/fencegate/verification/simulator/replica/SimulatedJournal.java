@@ -7,9 +7,9 @@ import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.ReplicaJournal;
 import io.fencegate.replica.state.ReplicaState;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -68,8 +68,8 @@ final class SimulatedJournal {
     }
 
     /** Drops a part of the unsynced tail. Returns whether any record was lost. */
-    boolean losePower(final Chance chance) {
-        final int kept = (int) chance.between(synced, records.size());
+    boolean losePower(final SeededRandom random) {
+        final int kept = (int) random.between(synced, records.size());
         final boolean isLost = kept < records.size();
         records.subList(kept, records.size()).clear();
         sync();
@@ -104,7 +104,7 @@ final class SimulatedJournal {
     }
 
     /** Rebuilds a fence table from all records, and returns the journal's end. */
-    LogPoint recover(final OffHeapFenceTable fences, final boolean hasKey, final FaultTally tally) {
+    LogPoint recover(final OffHeapFenceTable fences, final boolean hasKey, final FaultCounters counters) {
         final ReplicaJournal stored = new ReplicaJournal() {
             @Override
             public long generation() {
@@ -123,7 +123,7 @@ final class SimulatedJournal {
         for (int handle = 0; handle < fences.size(); handle++) {
             if (fences.hasRecord(handle)) {
                 fences.assignOffsets(handle, offsetAtStart, offsetAtStart + 1);
-                tally.count(FaultKind.PROVISIONAL_OFFSETS);
+                counters.count(FaultKind.PROVISIONAL_OFFSETS);
             }
         }
         read(historyStart, position(), state::onRecord);

@@ -7,11 +7,11 @@ import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.verification.simulator.disk.ProcessDiedException;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.fetch.FetchRequest;
 import io.fencegate.verification.simulator.gateway.FrontEnd;
 import io.fencegate.verification.simulator.gateway.Request;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.List;
 
 /**
@@ -51,13 +51,13 @@ public final class SimulatedMember extends Actor {
     }
 
     SimulatedMember(final MemberContext context, final int id, final List<SimulatedMember> members) {
-        super("member" + id, context.agenda());
+        super("member" + id, context.scheduler());
         this.context = context;
         this.id = id;
         disk = new MemberDisk(context);
         seeding = new Seeding(context, id, disk, members);
         progress = new ProgressWatch(context, id, disk, members);
-        frontEnd = new FrontEnd(context.gateway(), context.chance(), new Hosting());
+        frontEnd = new FrontEnd(context.gateway(), context.random(), new Hosting());
     }
 
     /** {@return the member ID} */
@@ -122,15 +122,15 @@ public final class SimulatedMember extends Actor {
 
     /** Drops a part of the journal's unsynced tail. The process must be down. */
     public void losePower() {
-        if (disk.journal() != null && disk.journal().losePower(context.chance())) {
-            context.tally().count(FaultKind.JOURNAL_TAIL_LOST);
+        if (disk.journal() != null && disk.journal().losePower(context.random())) {
+            context.counters().count(FaultKind.JOURNAL_TAIL_LOST);
             dropTornBatch();
         }
     }
 
     private void dropTornBatch() {
         if (disk.journal() != null && disk.journal().dropTornBatch()) {
-            context.tally().count(FaultKind.BATCH_TORN);
+            context.counters().count(FaultKind.BATCH_TORN);
         }
     }
 
@@ -170,7 +170,7 @@ public final class SimulatedMember extends Actor {
     /** Closes a leader's session with the log, without an election. */
     public void loseLogSession() {
         if (isLeader()) {
-            context.tally().count(FaultKind.LOG_SESSION_LOST);
+            context.counters().count(FaultKind.LOG_SESSION_LOST);
             service.resign(clockNs());
             wake(0);
         }
@@ -255,7 +255,7 @@ public final class SimulatedMember extends Actor {
             return;
         }
         progress.onStart();
-        openAtNs = nowNs() + context.chance().between(0, context.gateway().recoveryNs() / 4);
+        openAtNs = nowNs() + context.random().between(0, context.gateway().recoveryNs() / 4);
     }
 
     @Override
@@ -357,13 +357,13 @@ public final class SimulatedMember extends Actor {
     }
 
     private long retryNs() {
-        return context.chance().between(RETRY_MAX_NS / 100, RETRY_MAX_NS);
+        return context.random().between(RETRY_MAX_NS / 100, RETRY_MAX_NS);
     }
 
     private void restart(final FaultKind reason) {
-        context.tally().count(reason);
+        context.counters().count(reason);
         kill();
-        context.agenda().after(context.chance().between(1, RESTART_MAX_NS), this::start);
+        context.scheduler().after(context.random().between(1, RESTART_MAX_NS), this::start);
     }
 
     /** What the front end needs from this member. */

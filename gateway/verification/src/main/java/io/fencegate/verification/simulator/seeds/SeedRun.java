@@ -13,9 +13,9 @@ import java.util.function.LongFunction;
  * <p>Any thread looks on; each world has one thread of its own.
  */
 public final class SeedRun {
-    private final SeedTally tally = new SeedTally();
+    private final SeedTotals totals = new SeedTotals();
     private final AtomicLong next;
-    private final AtomicReference<Judgement> broken = new AtomicReference<>();
+    private final AtomicReference<CheckedRun> broken = new AtomicReference<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
     private final long end;
@@ -37,23 +37,23 @@ public final class SeedRun {
     /** Begins. @param threadCount worlds at a time */
     public void start(final int threadCount) {
         for (int i = 0; i < threadCount; i++) {
-            final Thread thread = new Thread(this::judge, "seeds-" + i);
+            final Thread thread = new Thread(this::runSeeds, "seeds-" + i);
             thread.setDaemon(true);
             threads.add(thread);
             thread.start();
         }
     }
 
-    private void judge() {
+    private void runSeeds() {
         try {
             long seed = next.getAndIncrement();
             while (seed < end && broken.get() == null && failure.get() == null) {
-                final Judgement judgement = Judgement.of(plans.apply(seed));
-                tally.add(judgement);
-                if (judgement.breach() != null) {
+                final CheckedRun checked = CheckedRun.of(plans.apply(seed));
+                totals.add(checked);
+                if (checked.failure() != null) {
                     // Of two that break at once, the lower seed is told: the same whatever the threads do.
                     broken.accumulateAndGet(
-                            judgement,
+                            checked,
                             (a, b) -> a == null
                                             || b.outcome().plan().seed()
                                                     < a.outcome().plan().seed()
@@ -88,12 +88,12 @@ public final class SeedRun {
     }
 
     /** Judgement of the lowest seed that broke a property. @return null if none has */
-    public Judgement broken() {
+    public CheckedRun broken() {
         return broken.get();
     }
 
     /** What the seeds so far add up to. @return the tally */
-    public SeedTally tally() {
-        return tally;
+    public SeedTotals totals() {
+        return totals;
     }
 }

@@ -14,10 +14,10 @@ import java.util.List;
 public final class Shrinker {
     private final String property;
     private int runsLeft;
-    private Judgement shortest;
+    private CheckedRun shortest;
 
-    private Shrinker(final Judgement broken, final int runsMax) {
-        this.property = broken.breach().property();
+    private Shrinker(final CheckedRun broken, final int runsMax) {
+        this.property = broken.failure().property();
         this.shortest = broken;
         this.runsLeft = runsMax;
     }
@@ -29,11 +29,11 @@ public final class Shrinker {
      * @param runsMax worlds to try at most
      * @return judgement of the shortest plan found that breaks the same property
      */
-    public static Judgement shrink(final Judgement broken, final int runsMax) {
+    public static CheckedRun shrink(final CheckedRun broken, final int runsMax) {
         return new Shrinker(broken, runsMax).shrink();
     }
 
-    private Judgement shrink() {
+    private CheckedRun shrink() {
         int parts = 2;
         while (runsLeft > 0 && parts <= size()) {
             final int before = size();
@@ -66,11 +66,11 @@ public final class Shrinker {
 
     private boolean stillBreaks(final Plan fewer) {
         runsLeft--;
-        final Judgement judgement = Judgement.of(fewer);
+        final CheckedRun checked = CheckedRun.of(fewer);
         final boolean isSame =
-                judgement.breach() != null && judgement.breach().property().equals(property);
+                checked.failure() != null && checked.failure().property().equals(property);
         if (isSame) {
-            shortest = judgement;
+            shortest = checked;
         }
         return isSame;
     }

@@ -34,15 +34,15 @@ public final class Timeline {
     /**
      * Draws what led to a breach: what happened to the resource that it concerns, and what happened to all.
      *
-     * @param judgement of a world that broke a property
+     * @param checked of a world that broke a property
      * @return lines of text
      */
-    public static List<String> of(final Judgement judgement) {
-        final List<Event> shown = judgement.breach().events();
+    public static List<String> of(final CheckedRun checked) {
+        final List<Event> shown = checked.failure().events();
         final Set<String> resources = new LinkedHashSet<>();
         shown.forEach(event -> resources.add(event.resource()));
         final List<Event> drawn = new ArrayList<>();
-        for (final Event event : judgement.outcome().history().events()) {
+        for (final Event event : checked.outcome().history().events()) {
             final boolean isOfAll = event.resource().isEmpty() && event.kind() != EventKind.JOURNAL_SYNCED;
             if (shown.isEmpty() || isOfAll || resources.contains(event.resource()) || shown.contains(event)) {
                 drawn.add(event);

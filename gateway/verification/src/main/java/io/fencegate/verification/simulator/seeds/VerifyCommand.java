@@ -6,11 +6,11 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.plan.RollbackPlans;
-import io.fencegate.verification.simulator.world.FaultKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -100,12 +100,12 @@ public final class VerifyCommand implements Callable<Integer> {
         final SeedRun run = new SeedRun(this::plan, from, seeds);
         run.start(threads);
         while (!run.await(PROGRESS_MS)) {
-            terminal.printNotice(rate(run.tally(), beginNs));
+            terminal.printNotice(rate(run.totals(), beginNs));
         }
-        terminal.printNotice(rate(run.tally(), beginNs));
-        final Judgement broken = run.broken();
+        terminal.printNotice(rate(run.totals(), beginNs));
+        final CheckedRun broken = run.broken();
         keep(broken);
-        print(run.tally(), broken);
+        print(run.totals(), broken);
         return (broken == null ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
@@ -120,25 +120,25 @@ public final class VerifyCommand implements Callable<Integer> {
         return hasRollbacks ? FaultKind.ofRollbacks(isReplicated) : FaultKind.of(isReplicated);
     }
 
-    private String rate(final SeedTally tally, final long beginNs) {
+    private String rate(final SeedTotals totals, final long beginNs) {
         final double seconds = Math.max(1, System.nanoTime() - beginNs) / NANOS_PER_SECOND;
-        final double hours = tally.virtualNs() / NANOS_PER_HOUR;
+        final double hours = totals.virtualNs() / NANOS_PER_HOUR;
         return String.format(
                 Locale.ROOT,
                 "%d of %d seeds, %.1f simulated hours in %.0f s: %.0f seeds and %.2f simulated hours a second",
-                tally.seeds(),
+                totals.seeds(),
                 seeds,
                 hours,
                 seconds,
-                tally.seeds() / seconds,
+                totals.seeds() / seconds,
                 hours / seconds);
     }
 
-    private void keep(final Judgement broken) {
+    private void keep(final CheckedRun broken) {
         if (keep == null) {
             return;
         }
-        final Judgement kept = broken == null ? Judgement.of(plan(from + seeds - 1)) : broken;
+        final CheckedRun kept = broken == null ? CheckedRun.of(plan(from + seeds - 1)) : broken;
         try {
             kept.outcome().history().write(keep);
         } catch (final IOException e) {
@@ -147,47 +147,47 @@ public final class VerifyCommand implements Callable<Integer> {
         terminal.printNotice("kept file=" + keep);
     }
 
-    private void print(final SeedTally tally, final Judgement broken) {
+    private void print(final SeedTotals totals, final CheckedRun broken) {
         if (output.json()) {
             final JsonObject json = new JsonObject()
-                    .put("seeds", tally.seeds())
+                    .put("seeds", totals.seeds())
                     .put("from", from)
-                    .put("simulatedSeconds", TimeUnit.NANOSECONDS.toSeconds(tally.virtualNs()))
-                    .put("events", tally.events());
+                    .put("simulatedSeconds", TimeUnit.NANOSECONDS.toSeconds(totals.virtualNs()))
+                    .put("events", totals.events());
             for (final Property property : Property.values()) {
-                json.put("checked" + property, tally.checked(property));
+                json.put("checked" + property, totals.checked(property));
             }
             for (final FaultKind fault : faultKinds()) {
-                json.put(fault.name(), tally.faults().of(fault));
+                json.put(fault.name(), totals.faults().of(fault));
             }
             terminal.print(
-                    json.put("broken", broken == null ? "" : broken.breach().property())
+                    json.put("broken", broken == null ? "" : broken.failure().property())
                             .toString());
         } else {
-            table(tally).forEach(terminal::print);
+            table(totals).forEach(terminal::print);
         }
         if (broken != null) {
-            BreachReport.of(broken).forEach(output.json() ? terminal::printError : terminal::print);
+            FailureReport.of(broken).forEach(output.json() ? terminal::printError : terminal::print);
         }
     }
 
-    private List<String> table(final SeedTally tally) {
+    private List<String> table(final SeedTotals totals) {
         final List<String> lines = new java.util.ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
                 "%d seeds, %.1f simulated hours, %d events, %d faults",
-                tally.seeds(),
-                tally.virtualNs() / NANOS_PER_HOUR,
-                tally.events(),
-                tally.faults().total()));
+                totals.seeds(),
+                totals.virtualNs() / NANOS_PER_HOUR,
+                totals.events(),
+                totals.faults().total()));
         for (final Property property : Property.values()) {
-            if (tally.checked(property) > 0) {
-                lines.add(String.format(Locale.ROOT, "  %-36s %12d facts checked", property, tally.checked(property)));
+            if (totals.checked(property) > 0) {
+                lines.add(String.format(Locale.ROOT, "  %-36s %12d facts checked", property, totals.checked(property)));
             }
         }
         for (final FaultKind fault : faultKinds()) {
             lines.add(String.format(
-                    Locale.ROOT, "  %-36s %12d", fault.text(), tally.faults().of(fault)));
+                    Locale.ROOT, "  %-36s %12d", fault.text(), totals.faults().of(fault)));
         }
         return lines;
     }

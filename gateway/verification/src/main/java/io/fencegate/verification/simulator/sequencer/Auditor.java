@@ -20,9 +20,9 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,8 +50,8 @@ final class Auditor {
     private final Route route = new Route(null, 0);
     private final byte[] watch;
     private final History history;
-    private final Agenda agenda;
-    private final FaultTally tally;
+    private final Scheduler scheduler;
+    private final FaultCounters counters;
     private final Set<String> issued = new HashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder granted = new GrantedDecoder();
@@ -70,10 +70,10 @@ final class Auditor {
     private final LeaseTimes times = new LeaseTimes();
     private int audited;
 
-    Auditor(final History history, final Agenda agenda, final FaultTally tally) {
-        this.tally = tally;
+    Auditor(final History history, final Scheduler scheduler, final FaultCounters counters) {
+        this.counters = counters;
         this.history = history;
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final int length = new WatchEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
@@ -102,16 +102,16 @@ final class Auditor {
         floors.clear();
         leases.clear();
         doubted.clear();
-        times.forgetBehind(0);
+        times.forgetAfter(0);
     }
 
     /** Behind this many entries, other ones will stand. Returns whether the floor was raised by one of those. */
-    boolean forgetBehind(final int kept) {
+    boolean forgetAfter(final int kept) {
         final SortedMap<Integer, Long> lost = floors.tailMap(kept, false);
         final boolean isFloorLost = !lost.isEmpty();
         lost.clear();
         audited = Math.min(audited, kept);
-        times.forgetBehind(kept);
+        times.forgetAfter(kept);
         return isFloorLost;
     }
 
@@ -187,9 +187,9 @@ final class Auditor {
             return;
         }
         floors.put(position, termOffset);
-        tally.count(FaultKind.FLOOR_RAISED);
+        counters.count(FaultKind.FLOOR_RAISED);
         history.add(
-                Event.at(agenda.nowNs(), "sequencer", EventKind.FLOOR_RAISED).token(token));
+                Event.at(scheduler.nowNs(), "sequencer", EventKind.FLOOR_RAISED).token(token));
     }
 
     private void onLeaseEvent(
@@ -224,7 +224,7 @@ final class Auditor {
         if (before != null && doubted.contains(before) && word.isEmpty()) {
             ended(before.token(), before.clientId(), resource, UNSEEN);
         }
-        final Event grant = Event.at(agenda.nowNs(), "sequencer", EventKind.ISSUED)
+        final Event grant = Event.at(scheduler.nowNs(), "sequencer", EventKind.ISSUED)
                 .resource(resource)
                 .clientId(clientId)
                 .token(token)
@@ -247,7 +247,7 @@ final class Auditor {
     }
 
     private void write(final long token, final long holder, final String resource, final String word) {
-        history.add(Event.at(agenda.nowNs(), "sequencer", EventKind.LEASE_ENDED)
+        history.add(Event.at(scheduler.nowNs(), "sequencer", EventKind.LEASE_ENDED)
                 .resource(resource)
                 .clientId(holder)
                 .token(token)

@@ -26,7 +26,7 @@ final class LeaseTimes {
     private long logTimeMs;
     private int reckoned;
     private boolean isWatching;
-    private String flaw;
+    private String violation;
 
     /** A lease that runs. */
     private static final class Run {
@@ -42,12 +42,12 @@ final class LeaseTimes {
     }
 
     /** The first lease that lasted too short or too long, as a sentence. @return null if none did */
-    String flaw() {
-        return flaw;
+    String violation() {
+        return violation;
     }
 
     /** Behind this many entries other ones will stand, and leases that had ended may run again. */
-    void forgetBehind(final int kept) {
+    void forgetAfter(final int kept) {
         runs.clear();
         term = NO_TERM;
         reckoned = Math.min(reckoned, kept);
@@ -124,8 +124,8 @@ final class LeaseTimes {
     }
 
     private void say(final String what, final String resource, final Run run) {
-        if (flaw == null) {
-            flaw = what + ": resource=" + resource + " token=" + Token.describe(run.token) + " deadlineMs="
+        if (violation == null) {
+            violation = what + ": resource=" + resource + " token=" + Token.describe(run.token) + " deadlineMs="
                     + run.deadlineMs + " logTimeMs=" + logTimeMs;
         }
     }

@@ -3,7 +3,7 @@ package io.fencegate.verification.simulator.sequencer;
 import org.agrona.DirectBuffer;
 
 /** A client's session as one node's service sees it. One thread. */
-final class NodeSession extends HandSession {
+final class NodeSession extends StubSession {
     private final SimulatedNode node;
     private final long id;
     private final Route route;

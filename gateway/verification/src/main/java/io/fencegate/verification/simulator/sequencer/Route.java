@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.sequencer;
 
-import io.fencegate.verification.simulator.world.Actor;
+import io.fencegate.verification.simulator.environment.Actor;
 
 /**
  * Where the answers of a session go. Immutable.

@@ -4,13 +4,13 @@ import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultKind;
-import io.fencegate.verification.simulator.world.FaultTally;
-import io.fencegate.verification.simulator.world.Network;
-import io.fencegate.verification.simulator.world.Stream;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
+import io.fencegate.verification.simulator.environment.Stream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,11 +29,11 @@ public final class SimulatedCluster {
     private static final long TICK_NS = 100_000_000L;
     private static final int NOBODY = -1;
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final Network network;
     private final ClusterSettings settings;
-    private final Chance chance;
-    private final FaultTally tally;
+    private final SeededRandom random;
+    private final FaultCounters counters;
     private final History history;
     private final Auditor auditor;
     private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -53,29 +53,29 @@ public final class SimulatedCluster {
     /**
      * A sequencer whose nodes are started.
      *
-     * @param agenda of the world
+     * @param scheduler of the world
      * @param network of the world
      * @param settings of the sequencer
-     * @param chance of elections and refusals
-     * @param tally of what went wrong
+     * @param random of elections and refusals
+     * @param counters of what went wrong
      * @param history that grants and terms are written into
      */
     public SimulatedCluster(
-            final Agenda agenda,
+            final Scheduler scheduler,
             final Network network,
             final ClusterSettings settings,
-            final Chance chance,
-            final FaultTally tally,
+            final SeededRandom random,
+            final FaultCounters counters,
             final History history) {
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.network = network;
         this.settings = settings;
-        this.chance = chance;
-        this.tally = tally;
+        this.random = random;
+        this.counters = counters;
         this.history = history;
-        this.auditor = new Auditor(history, agenda, tally);
+        this.auditor = new Auditor(history, scheduler, counters);
         for (int i = 0; i < settings.nodes(); i++) {
-            nodes.add(new SimulatedNode(this, agenda, settings, i));
+            nodes.add(new SimulatedNode(this, scheduler, settings, i));
         }
         write(event(EventKind.LIFE_BEGAN).position(life));
         nodes.forEach(SimulatedNode::start);
@@ -96,14 +96,14 @@ public final class SimulatedCluster {
     private void tick() {
         if (leader != NOBODY && !isMajorityBehind(nodes.get(leader))) {
             leader = NOBODY;
-            leaderlessSinceNs = agenda.nowNs();
+            leaderlessSinceNs = scheduler.nowNs();
         }
         if (leader == NOBODY
-                && agenda.nowNs() - leaderlessSinceNs
-                        >= settings.electionNs() / 2 + chance.between(0, settings.electionNs() / 2)) {
+                && scheduler.nowNs() - leaderlessSinceNs
+                        >= settings.electionNs() / 2 + random.between(0, settings.electionNs() / 2)) {
             elect();
         }
-        agenda.after(TICK_NS, this::tick);
+        scheduler.after(TICK_NS, this::tick);
     }
 
     private boolean isMajorityBehind(final SimulatedNode node) {
@@ -125,23 +125,23 @@ public final class SimulatedCluster {
         if (candidates.isEmpty()) {
             return;
         }
-        final SimulatedNode elected = chance.pick(candidates);
+        final SimulatedNode elected = random.pick(candidates);
         // What was under way at the leader before may have reached a majority: any beginning of it.
-        final int adopted = chance.below(underWay.size() + 1);
+        final int adopted = random.below(underWay.size() + 1);
         append(underWay.subList(0, adopted));
         underWay.clear();
         loseSuffix();
-        term += chance.once(80) ? 1 : chance.between(1, 5);
+        term += random.once(80) ? 1 : random.between(1, 5);
         leader = elected.index();
         if (term > 0) {
-            tally.count(FaultKind.TERM_CHANGED);
+            counters.count(FaultKind.TERM_CHANGED);
         }
         log.add(new LogEntry(LogEntry.Kind.TERM, term, elected.clockMs(), leader, null, null));
         auditor.begin(log, term, elected.clockMs());
         write(event(EventKind.TERM_BEGAN).token(term));
         elected.applyUpTo(log.size());
         for (final NodeSession session : elected.sessions()) {
-            tell(
+            send(
                     session.route(),
                     new Egress(Egress.Kind.NEW_LEADER, session.route().connection(), session.id(), leader, null));
         }
@@ -154,11 +154,11 @@ public final class SimulatedCluster {
             return;
         }
         log.subList(kept, log.size()).clear();
-        tally.count(FaultKind.SUFFIX_LOST);
+        counters.count(FaultKind.SUFFIX_LOST);
         write(event(EventKind.SUFFIX_LOST)
-                .word(auditor.forgetBehind(kept) ? EventKind.FLOOR_RAISED.name() : "FLOOR_KEPT"));
+                .word(auditor.forgetAfter(kept) ? EventKind.FLOOR_RAISED.name() : "FLOOR_KEPT"));
         for (final SimulatedNode node : nodes) {
-            node.forgetBehind(kept);
+            node.forgetAfter(kept);
             rebuild(node);
         }
     }
@@ -197,7 +197,7 @@ public final class SimulatedCluster {
         underWay.add(entry);
         final SimulatedNode other = nodes.get((node.index() + 1) % nodes.size());
         final long delayNs = nodes.size() == 1 ? 0 : network.delayNs(node, other) + network.delayNs(other, node);
-        agenda.after(delayNs, () -> commit(node, entry));
+        scheduler.after(delayNs, () -> commit(node, entry));
     }
 
     /** Entries become the log's in the order in which they were proposed: what comes first takes those before it along. */
@@ -227,7 +227,7 @@ public final class SimulatedCluster {
         if (!leads(node)) {
             // Who only believes that it leads says nothing.
             if (node.index() != leader) {
-                tell(node, route, new Egress(Egress.Kind.REDIRECTED, route.connection(), 0, leader, null));
+                send(node, route, new Egress(Egress.Kind.REDIRECTED, route.connection(), 0, leader, null));
             }
             return;
         }
@@ -235,7 +235,7 @@ public final class SimulatedCluster {
         if (ingress.kind() == Ingress.Kind.CONNECT) {
             propose(node, new LogEntry(LogEntry.Kind.OPEN, term, clockMs, ++sessions, null, route));
         } else if (!node.onHeard(ingress.session())) {
-            tell(node, route, new Egress(Egress.Kind.CLOSED, route.connection(), ingress.session(), leader, null));
+            send(node, route, new Egress(Egress.Kind.CLOSED, route.connection(), ingress.session(), leader, null));
         } else if (ingress.kind() == Ingress.Kind.COMMAND) {
             propose(
                     node,
@@ -253,14 +253,14 @@ public final class SimulatedCluster {
                 && entry.kind() == LogEntry.Kind.OPEN
                 && entry.route().client() != null) {
             final long connection = entry.route().connection();
-            tell(entry.route(), new Egress(Egress.Kind.CONNECTED, connection, entry.number(), leader, null));
+            send(entry.route(), new Egress(Egress.Kind.CONNECTED, connection, entry.number(), leader, null));
         }
     }
 
     void onClosed(final SimulatedNode node, final NodeSession session) {
         if (node.index() == leader) {
             final long connection = session.route().connection();
-            tell(session.route(), new Egress(Egress.Kind.CLOSED, connection, session.id(), leader, null));
+            send(session.route(), new Egress(Egress.Kind.CLOSED, connection, session.id(), leader, null));
         }
     }
 
@@ -271,23 +271,23 @@ public final class SimulatedCluster {
                 || session.route().client() == null) {
             return true;
         }
-        if (chance.once(settings.egressRefusedPercent())) {
-            tally.count(FaultKind.EGRESS_REFUSED);
+        if (random.once(settings.egressRefusedPercent())) {
+            counters.count(FaultKind.EGRESS_REFUSED);
             return false;
         }
         eavesdropper.accept(message);
         final long connection = session.route().connection();
-        tell(session.route(), new Egress(Egress.Kind.ANSWER, connection, session.id(), leader, message));
+        send(session.route(), new Egress(Egress.Kind.ANSWER, connection, session.id(), leader, message));
         return true;
     }
 
-    private void tell(final Route route, final Egress egress) {
+    private void send(final Route route, final Egress egress) {
         if (route.client() != null) {
-            tell(nodes.get(leader), route, egress);
+            send(nodes.get(leader), route, egress);
         }
     }
 
-    private void tell(final SimulatedNode node, final Route route, final Egress egress) {
+    private void send(final SimulatedNode node, final Route route, final Egress egress) {
         streams.computeIfAbsent(route, key -> new HashMap<>())
                 .computeIfAbsent(node.index(), key -> network.stream(node, route.client()))
                 .send(egress);
@@ -304,29 +304,29 @@ public final class SimulatedCluster {
     public void killNode(final int index, final long downNs) {
         final SimulatedNode node = nodes.get(index);
         if (node.isUp()) {
-            tally.count(FaultKind.NODE_KILLED);
+            counters.count(FaultKind.NODE_KILLED);
             node.kill();
             if (index == leader) {
                 // However soon it is back, it does not lead until it is elected.
                 changeTerm();
             }
-            agenda.after(downNs, () -> {
+            scheduler.after(downNs, () -> {
                 node.start();
-                tally.count(FaultKind.NODE_REBUILT);
+                counters.count(FaultKind.NODE_REBUILT);
             });
         }
     }
 
     /** A node's clock jumps. @param index of the node @param byMs how far */
     public void shiftClock(final int index, final long byMs) {
-        tally.count(byMs > 0 ? FaultKind.CLOCK_AHEAD : FaultKind.CLOCK_BACK);
+        counters.count(byMs > 0 ? FaultKind.CLOCK_AHEAD : FaultKind.CLOCK_BACK);
         nodes.get(index).shiftClock(byMs);
     }
 
     /** The leader gives up, or is given up: another term begins. */
     public void changeTerm() {
         leader = NOBODY;
-        leaderlessSinceNs = agenda.nowNs();
+        leaderlessSinceNs = scheduler.nowNs();
     }
 
     /** A majority loses power: the next leader lacks acknowledged entries. @param entries at the log's end */
@@ -338,13 +338,13 @@ public final class SimulatedCluster {
 
     /** Everything is lost, and the sequencer begins anew. */
     public void forgetAll() {
-        tally.count(FaultKind.AMNESIA);
+        counters.count(FaultKind.AMNESIA);
         restartWith(List.of());
     }
 
     /** Starts all nodes without a log, and with {@code sequencer.grant.delay}. */
     public void rebuildWithDelay(final long delayMs) {
-        tally.count(FaultKind.GRANTS_DELAYED);
+        counters.count(FaultKind.GRANTS_DELAYED);
         grantDelayMs = delayMs;
         forgetAll();
     }
@@ -361,7 +361,7 @@ public final class SimulatedCluster {
     /** Puts every node's volume back to its last snapshot, if there is one. Terms and tokens may then repeat. */
     public void rollBack() {
         if (!savedLog.isEmpty()) {
-            tally.count(FaultKind.SEQUENCER_ROLLED_BACK);
+            counters.count(FaultKind.SEQUENCER_ROLLED_BACK);
             restartWith(savedLog);
         }
     }
@@ -378,7 +378,7 @@ public final class SimulatedCluster {
         auditor.onNewLife();
         changeTerm();
         for (final SimulatedNode node : nodes) {
-            node.forgetBehind(0);
+            node.forgetAfter(0);
             rebuild(node);
         }
     }
@@ -398,7 +398,7 @@ public final class SimulatedCluster {
 
     /** The first lease that lasted too short or too long. @return a sentence, or null if none did */
     public String mistimed() {
-        return auditor.times().flaw();
+        return auditor.times().violation();
     }
 
     /**
@@ -422,7 +422,7 @@ public final class SimulatedCluster {
     }
 
     private EventBuilder event(final EventKind kind) {
-        return Event.at(agenda.nowNs(), "sequencer", kind);
+        return Event.at(scheduler.nowNs(), "sequencer", kind);
     }
 
     private void write(final EventBuilder event) {

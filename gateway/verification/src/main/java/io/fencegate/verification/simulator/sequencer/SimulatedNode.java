@@ -10,8 +10,8 @@ import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +44,8 @@ final class SimulatedNode extends Actor {
     private long clockOffsetMs;
 
     SimulatedNode(
-            final SimulatedCluster cluster, final Agenda agenda, final ClusterSettings settings, final int index) {
-        super("node" + index, agenda);
+            final SimulatedCluster cluster, final Scheduler scheduler, final ClusterSettings settings, final int index) {
+        super("node" + index, scheduler);
         this.cluster = cluster;
         this.settings = settings;
         this.index = index;
@@ -70,7 +70,7 @@ final class SimulatedNode extends Actor {
     }
 
     /** Forgets what it has on disk, too, behind this many entries of the log. */
-    void forgetBehind(final int kept) {
+    void forgetAfter(final int kept) {
         if (snapshot != null && snapshot.applied() > kept) {
             snapshot = null;
         }

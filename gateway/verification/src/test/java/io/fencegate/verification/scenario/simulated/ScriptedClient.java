@@ -9,13 +9,13 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.verification.scenario.script.Call;
 import io.fencegate.verification.simulator.client.SequencerPort;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
 import io.fencegate.verification.simulator.gateway.Connection;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.sequencer.Egress;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Network;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -45,15 +45,15 @@ final class ScriptedClient extends Actor {
     ScriptedClient(
             final String name,
             final long clientId,
-            final Agenda agenda,
+            final Scheduler scheduler,
             final Network network,
             final List<? extends Actor> nodes,
             final Actor gateway,
             final CallTimes times) {
-        super(name, agenda);
+        super(name, scheduler);
         this.clientId = clientId;
         // Processes of one holder do not count alike.
-        requestIds = new RequestIds(((long) name.hashCode() << Integer.SIZE) + agenda.nowNs());
+        requestIds = new RequestIds(((long) name.hashCode() << Integer.SIZE) + scheduler.nowNs());
         this.network = network;
         this.gateway = gateway;
         this.times = times;

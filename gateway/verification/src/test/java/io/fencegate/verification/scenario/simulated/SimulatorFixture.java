@@ -21,6 +21,12 @@ import io.fencegate.verification.scenario.script.Call;
 import io.fencegate.verification.scenario.script.Scenario;
 import io.fencegate.verification.simulator.disk.DiskSettings;
 import io.fencegate.verification.simulator.disk.JournalContents;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.NetworkSettings;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.gateway.Connection;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
 import io.fencegate.verification.simulator.gateway.Reply;
@@ -28,12 +34,6 @@ import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
 import io.fencegate.verification.simulator.sequencer.ClusterSettings;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
-import io.fencegate.verification.simulator.world.Actor;
-import io.fencegate.verification.simulator.world.Agenda;
-import io.fencegate.verification.simulator.world.Chance;
-import io.fencegate.verification.simulator.world.FaultTally;
-import io.fencegate.verification.simulator.world.Network;
-import io.fencegate.verification.simulator.world.NetworkSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -64,8 +64,8 @@ final class SimulatorFixture implements Fixture {
     /** So many records fit before writes are refused, and twice as many before fences are. */
     private static final long FENCES_OF_FULL_DISK = 2;
 
-    private final Agenda agenda = new Agenda();
-    private final Chance chance;
+    private final Scheduler scheduler = new Scheduler();
+    private final SeededRandom random;
     private final History history;
     private final Network network;
     private final SimulatedGateway gateway;
@@ -83,13 +83,13 @@ final class SimulatorFixture implements Fixture {
     private long entriesToken;
 
     SimulatorFixture(final Scenario scenario, final long seed) {
-        chance = new Chance(seed);
+        random = new SeededRandom(seed);
         history = new History(scenario.header());
-        final FaultTally tally = new FaultTally();
+        final FaultCounters counters = new FaultCounters();
         final SealKey.Source keys = scenario.isSealed() ? SealKey.Source.of(KEY) : SealKey.Source.of();
-        network = new Network(agenda, NETWORK, chance.of("network"), tally);
+        network = new Network(scheduler, NETWORK, random.of("network"), counters);
         gateway = new SimulatedGateway(
-                agenda,
+                scheduler,
                 new GatewaySettings(
                         Scenario.RESOURCES_MAX,
                         Scenario.PAYLOAD_LENGTH_MAX,
@@ -103,12 +103,12 @@ final class SimulatorFixture implements Fixture {
                         4,
                         50 * MILLI_NS,
                         0),
-                chance.of("gateway"),
-                tally,
+                random.of("gateway"),
+                counters,
                 history);
         final ClusterSettings settings =
                 new ClusterSettings(3, LeaseLimits.DEFAULT, keys, 20, 300 * MILLI_NS, 10_000 * MILLI_NS, 0);
-        cluster = new SimulatedCluster(agenda, network, settings, chance.of("cluster"), tally, history);
+        cluster = new SimulatedCluster(scheduler, network, settings, random.of("cluster"), counters, history);
         gateway.start();
         if (scenario.hasAction(Action.Kind.ALL_LOST)) {
             awaitFirstTerm();
@@ -178,13 +178,13 @@ final class SimulatorFixture implements Fixture {
             case FORGES -> forge(action);
             case CUT -> {
                 cluster.nodes().forEach(node -> network.cut(client(action.actor()), node, CUT_NS));
-                cutUntilNs = agenda.nowNs() + CUT_NS;
+                cutUntilNs = scheduler.nowNs() + CUT_NS;
             }
             case JOINED -> {
-                if (agenda.nowNs() >= cutUntilNs) {
+                if (scheduler.nowNs() >= cutUntilNs) {
                     throw new IllegalStateException("the cut was over before the scenario said so");
                 }
-                agenda.runUntil(cutUntilNs);
+                scheduler.runUntil(cutUntilNs);
             }
             case LEASE_ENDS -> endLease(action);
             case GATEWAY_STOPS -> {
@@ -217,7 +217,7 @@ final class SimulatorFixture implements Fixture {
 
     @Override
     public long clientId(final String actor) {
-        return clientIds.computeIfAbsent(actor, any -> chance.bits() | 1);
+        return clientIds.computeIfAbsent(actor, any -> random.bits() | 1);
     }
 
     @Override
@@ -227,7 +227,7 @@ final class SimulatorFixture implements Fixture {
 
     @Override
     public long nowNs() {
-        return agenda.nowNs();
+        return scheduler.nowNs();
     }
 
     @Override
@@ -366,10 +366,10 @@ final class SimulatorFixture implements Fixture {
 
     private Response hear(final ScriptedClient client, final Call call) {
         final Reply[] reply = new Reply[1];
-        final long giveUpNs = agenda.nowNs() + TIMES.callTimeoutNs();
+        final long giveUpNs = scheduler.nowNs() + TIMES.callTimeoutNs();
         await(() -> {
             reply[0] = client.reply();
-            return reply[0] != null || agenda.nowNs() > giveUpNs;
+            return reply[0] != null || scheduler.nowNs() > giveUpNs;
         });
         if (reply[0] == null) {
             client.onGatewayStopped();
@@ -437,23 +437,23 @@ final class SimulatorFixture implements Fixture {
     }
 
     private void await(final BooleanSupplier condition) {
-        final long deadlineNs = agenda.nowNs() + PATIENCE_NS;
+        final long deadlineNs = scheduler.nowNs() + PATIENCE_NS;
         while (!condition.getAsBoolean()) {
-            if (agenda.nowNs() > deadlineNs) {
-                throw new IllegalStateException("it never comes, in virtual time: nowNs=" + agenda.nowNs());
+            if (scheduler.nowNs() > deadlineNs) {
+                throw new IllegalStateException("it never comes, in virtual time: nowNs=" + scheduler.nowNs());
             }
             pass(MILLI_NS);
         }
     }
 
     private void pass(final long durationNs) {
-        agenda.runUntil(agenda.nowNs() + durationNs);
+        scheduler.runUntil(scheduler.nowNs() + durationNs);
     }
 
     private ScriptedClient client(final String name) {
         return clients.computeIfAbsent(name, any -> {
             final ScriptedClient client =
-                    new ScriptedClient(name, clientId(name), agenda, network, cluster.nodes(), gateway, TIMES);
+                    new ScriptedClient(name, clientId(name), scheduler, network, cluster.nodes(), gateway, TIMES);
             client.start();
             return client;
         });

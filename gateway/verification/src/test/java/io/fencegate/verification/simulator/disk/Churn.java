@@ -18,7 +18,7 @@ import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
-import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class Churn {
     private final Map<String, Integer> deletionsSent = new HashMap<>();
     private final Map<Session, Client> clients = new HashMap<>();
     private final List<Session> sessions = new ArrayList<>();
-    private final Chance chance;
+    private final SeededRandom random;
     private final SimulatedDisk disk;
     private final int capacity;
     private final int nameBytes;
@@ -69,11 +69,11 @@ final class Churn {
     private record Client(Deque<Pending> pending, List<Writer> writers) {}
 
     Churn(final long seed) {
-        chance = new Chance(seed * 0x9E37_79B9_7F4A_7C15L);
+        random = new SeededRandom(seed * 0x9E37_79B9_7F4A_7C15L);
         disk = new SimulatedDisk(seed);
-        capacity = (int) chance.between(1, 8);
-        nameBytes = chance.once(40) ? (int) chance.between(12, 40) : 1024;
-        isSynced = chance.once(60);
+        capacity = (int) random.between(1, 8);
+        nameBytes = random.once(40) ? (int) random.between(12, 40) : 1024;
+        isSynced = random.once(60);
     }
 
     void run() {
@@ -97,7 +97,7 @@ final class Churn {
                 losePower();
             }
             gateway = new ChurnGateway(disk, capacity, nameBytes, isSynced);
-            gateway.journal.dieAfter(chance.once(30) ? chance.below(8) : Integer.MAX_VALUE);
+            gateway.journal.dieAfter(random.once(30) ? random.below(8) : Integer.MAX_VALUE);
             try {
                 gateway.start(this::onResponse);
                 break;
@@ -107,7 +107,7 @@ final class Churn {
         }
         assertEquals(
                 gateway.fences.reclaimedToken(), ChurnGateway.audit(disk), "the records alone give the same minimum");
-        gateway.journal.dieAfter(chance.below(120));
+        gateway.journal.dieAfter(random.below(120));
         clients.clear();
         sessions.clear();
         while (sessions.size() < SESSIONS) {
@@ -116,8 +116,8 @@ final class Churn {
     }
 
     private void losePower() {
-        if (chance.once(70)) {
-            disk.losePower(chance);
+        if (random.once(70)) {
+            disk.losePower(random);
             // A deletion may be lost.
             possiblyMarked.addAll(deletionsSent.keySet());
             if (!isSynced) {
@@ -136,20 +136,20 @@ final class Churn {
     }
 
     private void act() {
-        final Session session = chance.pick(sessions);
+        final Session session = random.pick(sessions);
         final List<Writer> writers = clients.get(session).writers();
-        final int action = chance.below(100);
+        final int action = random.below(100);
         if (action < 25) {
-            open(session, tickets.isEmpty() || chance.once(70) ? newTicket() : chance.pick(tickets));
+            open(session, tickets.isEmpty() || random.once(70) ? newTicket() : random.pick(tickets));
         } else if (action < 40 && !writers.isEmpty()) {
-            write(session, chance.pick(writers), chance.once(70));
+            write(session, random.pick(writers), random.once(70));
         } else if (action < 55 && !writers.isEmpty()) {
-            final Writer writer = writers.remove(chance.below(writers.size()));
+            final Writer writer = writers.remove(random.below(writers.size()));
             gateway.rules
                     .requests()
                     .onClose(session, writer.handle(), writer.ticket().token());
         } else if (action < 62 && !tickets.isEmpty()) {
-            final Ticket ticket = chance.pick(tickets);
+            final Ticket ticket = random.pick(tickets);
             expect(session, ticket, false);
             gateway.rules.requests().onRead(session, 0, request(ticket));
         } else if (action < 64) {
@@ -157,11 +157,11 @@ final class Churn {
             sessions.remove(session);
             connect();
         } else if (action < 66) {
-            gateway.journal.checkpoint(chance.between(gateway.journal.syncedPosition(), gateway.journal.position()));
+            gateway.journal.checkpoint(random.between(gateway.journal.syncedPosition(), gateway.journal.position()));
         } else if (action < 69 && !writers.isEmpty()) {
-            mark(session, chance.pick(writers));
+            mark(session, random.pick(writers));
         } else if (action < 80) {
-            gateway.journal.synced(gateway.journal.fenceOffset(), chance.between(0, 1) * gateway.journal.position());
+            gateway.journal.synced(gateway.journal.fenceOffset(), random.between(0, 1) * gateway.journal.position());
         } else {
             session.answers()
                     .release(
@@ -173,7 +173,7 @@ final class Churn {
     }
 
     private Ticket newTicket() {
-        final int number = chance.below(20);
+        final int number = random.below(20);
         tickets.add(new Ticket("n".repeat(1 + number % 7) + number, tickets.size() + 1));
         return tickets.get(tickets.size() - 1);
     }

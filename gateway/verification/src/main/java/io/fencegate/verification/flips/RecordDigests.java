@@ -1,0 +1,70 @@
+package io.fencegate.verification.flips;
+
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.RecordView;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * What a reader tells of a journal up to its end, or to the first damage: of each record a number that another record does
+ * not have.
+ *
+ * <p>One thread.
+ */
+final class RecordDigests {
+    private static final int POLL_LIMIT = 1_024;
+
+    private final LongArrayList records = new LongArrayList();
+    private final long generationEnd;
+
+    private RecordDigests(final long generationEnd) {
+        this.generationEnd = generationEnd;
+    }
+
+    /** Reads a journal. @param journal its folder @param generationEnd records from this generation on are left out */
+    static RecordDigests of(final Path journal, final long generationEnd) {
+        final RecordDigests digests = new RecordDigests(generationEnd);
+        try (JournalReader reader = JournalReader.open(journal)) {
+            int polled;
+            do {
+                polled = reader.poll(digests::onRecord, POLL_LIMIT);
+            } while (polled > 0);
+        } catch (final JournalCorruptException damage) {
+            // What was read before it counts.
+            return digests;
+        }
+        return digests;
+    }
+
+    private void onRecord(final RecordView record) {
+        if (record.generation() < generationEnd) {
+            long sum = record.kind().ordinal();
+            sum = sum * 31 + record.position();
+            sum = sum * 31 + record.generation();
+            sum = sum * 31 + record.handle();
+            sum = sum * 31 + record.token();
+            sum = sum * 31 + record.sequence();
+            final DirectBuffer bytes = record.bytes();
+            for (int i = 0; i < bytes.capacity(); i++) {
+                sum = sum * 31 + bytes.getByte(i);
+            }
+            records.addLong(sum);
+        }
+    }
+
+    int size() {
+        return records.size();
+    }
+
+    /** Whether each of these records is the one that the other journal has in its place. */
+    boolean isBeginningOf(final RecordDigests whole) {
+        for (int i = 0; i < records.size(); i++) {
+            if (i >= whole.records.size() || records.getLong(i) != whole.records.getLong(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

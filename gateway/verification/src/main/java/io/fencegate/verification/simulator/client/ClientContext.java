@@ -1,0 +1,33 @@
+package io.fencegate.verification.simulator.client;
+
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultCounters;
+import io.fencegate.verification.simulator.environment.Network;
+import io.fencegate.verification.simulator.environment.Scheduler;
+import java.util.List;
+
+/**
+ * What a client finds around it. Immutable.
+ *
+ * @param scheduler of the world
+ * @param network of the world
+ * @param nodes of the sequencer
+ * @param gateways the single gateway, or the members of a replicated one
+ * @param history that calls are written into
+ * @param counters of what went wrong
+ * @param times of calls
+ * @param writeTimeoutNs how long a writer tries to settle its writes
+ * @param hasLogs whether clients ask for offsets, and take resources over
+ */
+public record ClientContext(
+        Scheduler scheduler,
+        Network network,
+        List<? extends Actor> nodes,
+        List<? extends Actor> gateways,
+        History history,
+        FaultCounters counters,
+        CallTimes times,
+        long writeTimeoutNs,
+        boolean hasLogs) {}

@@ -1,0 +1,179 @@
+package io.fencegate.verification.simulator.client;
+
+import io.fencegate.codecs.wire.GrantedDecoder;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.verification.simulator.environment.Actor;
+import io.fencegate.verification.simulator.environment.FaultKind;
+import io.fencegate.verification.simulator.environment.SeededRandom;
+import io.fencegate.verification.simulator.gateway.Connection;
+import io.fencegate.verification.simulator.gateway.Reply;
+import io.fencegate.verification.simulator.gateway.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Somebody who has no lease and lies: opens with seals of his own making or of others, and says again what he overheard.
+ *
+ * <p>One thread.
+ */
+public final class Intruder extends Actor {
+    private static final long LOWEST_TOKEN = 1;
+    private static final int UNOPENED_WRITES = 8;
+
+    private final ClientContext context;
+    private final SeededRandom random;
+    private final long clientId;
+    private final List<Request> unsaid = new ArrayList<>();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final GrantedDecoder granted = new GrantedDecoder();
+    private Connection connection;
+    private boolean isLurking;
+    private boolean isWelcome;
+    private long helloClientId;
+    private int member;
+
+    /**
+     * A stranger that is silent yet.
+     *
+     * @param context that it lives in
+     * @param random of what it makes up
+     */
+    public Intruder(final ClientContext context, final SeededRandom random) {
+        super("stranger", context.scheduler());
+        this.context = context;
+        this.random = random;
+        this.clientId = random.bits() | 1;
+    }
+
+    /** Opens with what no sequencer granted. @param resource to open @param known a grant that it has seen; null if none */
+    public void forge(final String resource, final Grant known) {
+        context.counters().count(FaultKind.FORGED_OPEN);
+        final long token = known == null ? random.between(1, 1L << 42) : known.token() + random.below(3);
+        final boolean isStolen = known != null && random.once(50);
+        hello(isStolen ? clientId : random.bits());
+        unsaid.add(new Request(
+                Request.Kind.OPEN,
+                connection,
+                2,
+                isStolen || known == null ? clientId : known.clientId(),
+                resource,
+                token,
+                isStolen ? known.seal() : random.bits(),
+                0,
+                0,
+                0,
+                null,
+                null));
+        wake(0);
+    }
+
+    /** Sends writes under the lowest token, without an open. Their refusals make the journal grow. */
+    public void writeWithoutOpen() {
+        hello(clientId);
+        for (int sequence = 1; sequence <= UNOPENED_WRITES; sequence++) {
+            unsaid.add(new Request(
+                    Request.Kind.WRITE,
+                    connection,
+                    0,
+                    clientId,
+                    null,
+                    LOWEST_TOKEN,
+                    0,
+                    0,
+                    sequence,
+                    0,
+                    new byte[0],
+                    null));
+        }
+    }
+
+    /** Waits for the next grant that it overhears, to open with its seal before its holder does. */
+    public void lurk() {
+        hello(clientId);
+        isLurking = true;
+    }
+
+    /** The sequencer says something to somebody, and this one hears it first. @param message encoded */
+    public void overhear(final byte[] message) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        header.wrap(buffer, 0);
+        if (!isLurking || !isWelcome || header.templateId() != GrantedDecoder.TEMPLATE_ID) {
+            return;
+        }
+        isLurking = false;
+        context.counters().count(FaultKind.FORGED_OPEN);
+        granted.wrapAndApplyHeader(buffer, 0, header);
+        final long token = granted.token();
+        final long seal = granted.seal();
+        final String resource = granted.resource();
+        connection
+                .requests()
+                .send(new Request(
+                        Request.Kind.OPEN, connection, 2, clientId, resource, token, seal, 0, 0, 0, null, null));
+    }
+
+    /** Says again what it overheard, in order. @param overheard requests of others */
+    public void replay(final List<Request> overheard) {
+        if (overheard.isEmpty()) {
+            return;
+        }
+        final int first = random.below(overheard.size());
+        hello(overheard.get(first).clientId());
+        for (final Request request : overheard.subList(first, overheard.size())) {
+            if (request.kind().isAppending()) {
+                context.counters().count(FaultKind.REPLAYED);
+                unsaid.add(request.over(connection));
+            }
+        }
+        wake(0);
+    }
+
+    private void hello(final long asClient) {
+        unsaid.clear();
+        isLurking = false;
+        isWelcome = false;
+        helloClientId = asClient;
+        connect(0);
+    }
+
+    private void connect(final int toMember) {
+        member = toMember;
+        connection = new Connection(context.network(), this, context.gateways().get(member));
+        connection.requests().send(Request.of(Request.Kind.HELLO, connection, helloClientId));
+        unsaid.replaceAll(request -> request.over(connection));
+    }
+
+    @Override
+    protected void onStart() {
+        // It waits for an occasion.
+    }
+
+    @Override
+    protected void onKilled() {
+        unsaid.clear();
+    }
+
+    @Override
+    protected void turn() {
+        Object message = take();
+        while (message != null) {
+            if (message instanceof Reply reply && reply.connection() == connection) {
+                onReply(reply);
+            }
+            message = take();
+        }
+    }
+
+    private void onReply(final Reply reply) {
+        if (reply.kind() == AnswerKind.WELCOME) {
+            isWelcome = true;
+            unsaid.forEach(connection.requests()::send);
+            unsaid.clear();
+        } else if (!isWelcome && member + 1 < context.gateways().size()) {
+            connect(member + 1);
+        }
+    }
+}

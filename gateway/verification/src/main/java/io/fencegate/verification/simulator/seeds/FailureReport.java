@@ -1,0 +1,41 @@
+package io.fencegate.verification.simulator.seeds;
+
+import io.fencegate.verification.simulator.plan.RunSettings;
+import io.fencegate.verification.simulator.plan.Stimulus;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells people of a breach: the seed, the shortest list of what has to be done to the world, and how it came about. */
+public final class FailureReport {
+    private static final int SHRINK_RUNS_MAX = 400;
+
+    private FailureReport() {}
+
+    /**
+     * Shrinks and draws.
+     *
+     * @param broken judgement of a seed
+     * @return lines of text
+     */
+    public static List<String> of(final CheckedRun broken) {
+        final int whole = broken.outcome().plan().stimuli().size();
+        final CheckedRun shortest = Shrinker.shrink(broken, SHRINK_RUNS_MAX);
+        final List<Stimulus> stimuli = shortest.outcome().plan().stimuli();
+        final List<String> lines = new ArrayList<>();
+        lines.add("seed " + broken.outcome().plan().seed() + " violates "
+                + broken.failure().property() + ": " + shortest.failure().sentence());
+        lines.add("settings: " + shortest.outcome().plan().settings());
+        lines.add("steps needed to reproduce it (" + stimuli.size() + " of " + whole + "):");
+        stimuli.forEach(stimulus -> lines.add("  " + stimulus));
+        lines.addAll(Timeline.of(shortest));
+        lines.add("to repeat: ./fencegate verify "
+                + optionOf(broken.outcome().plan().settings()) + "--from "
+                + broken.outcome().plan().seed() + " --seeds 1");
+        return lines;
+    }
+
+    private static String optionOf(final RunSettings settings) {
+        return (settings.replicas().isReplicated() ? "--replicated " : "")
+                + (settings.cluster().hasCheckIns() ? "--rollbacks " : "");
+    }
+}
