@@ -1,7 +1,7 @@
 package io.fencegate.verification.amnesia;
 
-import io.fencegate.verification.control.Patch;
-import io.fencegate.verification.control.PatchedScenario;
+import io.fencegate.verification.mutant.Patch;
+import io.fencegate.verification.mutant.PatchedScenario;
 import java.util.List;
 import java.util.function.Function;
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.TestForm;
-import io.fencegate.verification.control.Patch;
-import io.fencegate.verification.control.PatchedClasses;
+import io.fencegate.verification.mutant.Patch;
+import io.fencegate.verification.mutant.PatchedClasses;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 
 /**
  * The faults: what storage systems have got wrong before, planted into one method each. Immutable; any thread.
  */
-final class Controls {
+final class Mutants {
     private static final String CEILING = "io.fencegate.core.fence.TokenCeiling";
     private static final String CEILING_RECOVERY = "io.fencegate.journal.recovery.CeilingRecovery";
     private static final String LEDGER = "io.fencegate.journal.recovery.FenceLedger";
@@ -20,14 +20,14 @@ final class Controls {
     private static final String VERDICT = "io.fencegate.core.grant.Verdict";
 
     /** Every fault. */
-    static final List<Control> ALL = List.of(
-            Control.of(
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
                     "an OPENED leaves before its fence is on disk",
                     "S3",
                     1,
                     300,
                     Patch.body(ANSWER, "isReady", "{ return positionNeeded <= $1; }")),
-            Control.of(
+            Mutant.of(
                     "an open does not look at the fence",
                     "S3",
                     4,
@@ -37,7 +37,7 @@ final class Controls {
                     Patch.call("io.fencegate.storage.flow.OpenFlow", "accept", "FenceTable.token", "{ $_ = 0L; }"),
                     // The gateway would stop itself at its next checkpoint.
                     Patch.call(LEDGER, "checkRaised", "UnsafeApi.getLong", "{ $_ = 0L; }")),
-            Control.of(
+            Mutant.of(
                     "a write below the fence is accepted",
                     "S3",
                     1581,
@@ -49,21 +49,21 @@ final class Controls {
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".STALE_TOKEN) $_ = " + VERDICT
                                     + ".ACCEPTED; }"),
                     Patch.before(FENCES, "accepted", "{ if ($2 != this.token($1)) return; }")),
-            Control.of(
+            Mutant.of(
                     "the fence's token opens for another client",
                     "S1",
                     1,
                     300,
                     Patch.call(FENCES, "checkOpen", "FenceArena.clientId", "{ $_ = request.clientId(); }"),
                     Patch.call(FENCES, "opened", "FenceArena.clientId", "{ $_ = clientId; }")),
-            Control.of(
+            Mutant.of(
                     "a token is a bare count of the log's grants",
                     "S1",
                     3,
                     300,
                     Patch.body(TOKENS, "onTerm", "{ leadershipTermId = $1; }"),
                     Patch.body(TOKENS, "next", "{ serial = serial + 1L; return termOffset << 40 | serial; }")),
-            Control.of(
+            Mutant.of(
                     "a token bears its term in the low bits",
                     "S2",
                     1,
@@ -72,20 +72,20 @@ final class Controls {
                             TOKENS,
                             "next",
                             "{ serial = serial + 1L; return serial << 23 | leadershipTermId + termOffset; }")),
-            Control.of("a seal is not bound to its client", "S6", 1, 300, Patch.before(SEALER, "mac", "{ $4 = 0L; }")),
-            Control.of(
+            Mutant.of("a seal is not bound to its client", "S6", 1, 300, Patch.before(SEALER, "mac", "{ $4 = 0L; }")),
+            Mutant.of(
                     "time without a leader counts for leases",
                     "STATE",
                     1,
                     300,
                     Patch.before(CLOCK, "advance", "{ this.leadershipTermId = $1; }")),
-            Control.of(
+            Mutant.of(
                     "a new leader starts the time of leases again",
                     "STATE",
                     1,
                     300,
                     Patch.before(CLOCK, "advance", "{ if ($1 != this.leadershipTermId) logTimeMs = 0L; }")),
-            Control.of(
+            Mutant.of(
                     "a restarted gateway forgets the sequences",
                     "S5",
                     1,
@@ -95,7 +95,7 @@ final class Controls {
                             "restore",
                             "FenceState.lastSequence",
                             "{ $_ = 0L; }")),
-            Control.of(
+            Mutant.of(
                     "a checkpoint lets fences go that it does not tell",
                     "STATE",
                     1,
@@ -105,25 +105,25 @@ final class Controls {
                             "skipJournaledFiles",
                             "FenceLedger.holds",
                             "{ $_ = true; }")),
-            Control.of(
+            Mutant.of(
                     "a snapshot leaves the remembered answers out",
                     "STATE",
                     24,
                     300,
                     Patch.body("io.fencegate.core.lease.LeaseMachineState$Restorer", "onResponse", "{ }")),
-            Control.of(
+            Mutant.of(
                     "a snapshot's live keys are not taken over",
                     "STATE",
                     1,
                     300,
                     Patch.body("io.fencegate.sequencer.service.SequencerService", "onComplete", "{ }")),
-            Control.of(
+            Mutant.of(
                     "a snapshot's founding is not taken over",
                     "STATE",
                     1,
                     300,
                     Patch.body("io.fencegate.sequencer.bootstrap.BootstrapTracker", "restore", "{ }")),
-            Control.of(
+            Mutant.of(
                     "at level disk a write is acknowledged before its sync",
                     "S5",
                     2,
@@ -132,13 +132,13 @@ final class Controls {
                             "io.fencegate.storage.flow.ServingRules",
                             "durablePosition",
                             "{ return recorder.position(); }")),
-            Control.of(
+            Mutant.of(
                     "a write is acknowledged and never appended",
                     "S5",
                     1,
                     300,
                     Patch.call(FLOW, "accept", "Recorder.appendAccepted", "{ $_ = recorder.position(); }")),
-            Control.of(
+            Mutant.of(
                     "a write is appended and then refused",
                     "REFUSAL",
                     8,
@@ -148,7 +148,7 @@ final class Controls {
                             "accept",
                             "{ $1.writeRefused(" + VERDICT
                                     + ".STORAGE_FULL, $2.handle(), $2.token(), $2.sequence()); }")),
-            Control.of(
+            Mutant.of(
                     "a gap in the sequences is written",
                     "STATE",
                     2,
@@ -159,7 +159,7 @@ final class Controls {
                             "RequestProcessor.decideWrite",
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".SEQUENCE_GAP) $_ = " + VERDICT
                                     + ".ACCEPTED; }")),
-            Control.of(
+            Mutant.of(
                     "a repeated write is written again",
                     "S4",
                     5,
@@ -173,7 +173,7 @@ final class Controls {
                     Patch.before(FENCES, "accepted", "{ if ($3 <= this.sequenceLast($1)) return; }"),
                     // The gateway would stop itself at its next checkpoint.
                     Patch.after(LEDGER, "applyAccepted", "{ if ($_ != null && $_.startsWith(\"S4\")) $_ = null; }")),
-            Control.of(
+            Mutant.of(
                     "two waiters are served when one lease ends",
                     "EXCLUSION",
                     28,
@@ -183,25 +183,25 @@ final class Controls {
                             "handOver",
                             "{ io.fencegate.core.lease.RequestEntry second = (io.fencegate.core.lease.RequestEntry) $1.queue().first();"
                                     + " if (second != null) { handOver($1, second, $3); } }")),
-            Control.of(
+            Mutant.of(
                     "recovery ignores the fence log",
                     "S3",
                     180,
                     300,
                     Patch.body("io.fencegate.journal.recovery.FenceLogReplay", "readEntries", "{ }")),
-            Control.of(
+            Mutant.of(
                     "a gateway forgets the floor that an operator told",
                     "S3",
                     920,
                     300,
                     Patch.body(FENCES, "raiseFloor", "{ }")),
-            Control.of(
+            Mutant.of(
                     "recovery builds on records that it did not sync",
                     "STATE",
                     1,
                     300,
                     Patch.call("io.fencegate.journal.recovery.StartOrder", "begin", "StartSteps.syncRecovered", "{ }")),
-            Control.of(
+            Mutant.of(
                     "a full table evicts a fence",
                     "STATE",
                     1,
@@ -212,7 +212,7 @@ final class Controls {
                             "OffHeapFenceTable.isFullFor",
                             "{ $_ = $proceed($$); if ($_) org.agrona.UnsafeApi.putLong(slot(0) +"
                                     + " io.fencegate.core.fence.FenceSlotDescriptor.TOKEN_OFFSET, 1L); }")),
-            Control.of(
+            Mutant.of(
                     "a session that does not own the resource writes",
                     "S5",
                     34,
@@ -222,7 +222,7 @@ final class Controls {
                             "checkWrite",
                             "{ if ($2.handle() >= 0 && $2.handle() < size && owner($2.handle()) != 0L)"
                                     + " $1 = owner($2.handle()); }")),
-            Control.of(
+            Mutant.of(
                     "a client goes on whatever OPENED told",
                     "S5",
                     88,
@@ -231,7 +231,7 @@ final class Controls {
                             "io.fencegate.client.session.writer.OpenValidator",
                             "validate",
                             "{ return io.fencegate.client.session.writer.OpenJudgement.CONSISTENT; }")),
-            Control.of(
+            Mutant.of(
                     "a reconnected client sends all again under new sequences",
                     "S5",
                     5,
@@ -242,14 +242,14 @@ final class Controls {
                             "sendWrite",
                             "WriteWindow.unsentSequence",
                             "{ $_ = Math.max($proceed($$), life.opened().sequenceLast() + 1L); }")),
-            Control.of(
+            Mutant.of(
                     "an OPENED tells of a record that is not durable",
                     "S5",
                     24,
                     300,
                     Patch.call(
                             "io.fencegate.storage.session.OpenGate", "onAnswer", "RecordRef.position", "{ $_ = 0L; }")),
-            Control.of(
+            Mutant.of(
                     "a repeated command is not answered",
                     "L1",
                     1,
@@ -260,7 +260,7 @@ final class Controls {
                             "io.fencegate.client.session.lease.LeaseSession",
                             "begin",
                             "{ $3 = Math.max($3, $3 + 60000000000L); }")),
-            Control.of(
+            Mutant.of(
                     "a holder that reconnects is refused as stale",
                     "L2",
                     2,
@@ -270,42 +270,42 @@ final class Controls {
                             "checkOpen",
                             "{ int known = find($1); if (known >= 0 && $1.token() == token(known)) return " + VERDICT
                                     + ".STALE_TOKEN; }")),
-            Control.of(
+            Mutant.of(
                     "a start ignores the token ceiling",
                     "STATE",
                     877,
                     300,
                     Patch.body(CEILING_RECOVERY, "floor", "{ return 0L; }")),
-            Control.of(
+            Mutant.of(
                     "an open below the ceiling leaves no witness",
                     "STATE",
                     1614,
                     300,
                     Patch.call(CEILING, "offsetToAwait", "LongConsumer.accept", "{ }")),
-            Control.of(
+            Mutant.of(
                     "a ceiling is used before it is on disk",
                     "S3",
                     4,
                     300,
                     Patch.before(CEILING, "onRaised", "{ if (headroom > 0) ceiling = Math.max(ceiling, $1); }")),
-            Control.of(
+            Mutant.of(
                     "a start applies the ceiling after kill -9",
                     "L2",
                     131,
                     300,
                     Patch.body(CEILING_RECOVERY, "floor", "{ return $1 == 0L ? 0L : $1 + 1L; }")),
-            Control.of(
+            Mutant.of(
                     "a release ignores its delay",
                     "STATE",
                     1,
                     300,
                     Patch.before(SUCCESSION, "release", "{ $2 = 0L; }")),
-            Control.of(
+            Mutant.of(
                     "a lease that was released with a delay goes back to its holder",
                     "STATE",
                     1,
                     300,
                     Patch.body("io.fencegate.core.lease.LeaseEntry", "releaseAt", "{ deadlineMs = $1; }")));
 
-    private Controls() {}
+    private Mutants() {}
 }

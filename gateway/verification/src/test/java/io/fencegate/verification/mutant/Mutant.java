@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 
@@ -12,25 +12,25 @@ import java.util.List;
  * @param family of the seeds: empty, {@link Probe#REPLICATED}, {@link Probe#ROLLBACKS}, or both
  * @param patches that plant it; more than one where a second rule behind the first would hide it
  */
-record Control(String name, String property, long from, int bound, String family, List<Patch> patches) {
-    static Control of(
+record Mutant(String name, String property, long from, int bound, String family, List<Patch> patches) {
+    static Mutant of(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, "", List.of(patches));
+        return new Mutant(name, property, from, bound, "", List.of(patches));
     }
 
-    static Control replicated(
+    static Mutant replicated(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, Probe.REPLICATED, List.of(patches));
+        return new Mutant(name, property, from, bound, Probe.REPLICATED, List.of(patches));
     }
 
-    static Control ofRollbacks(
+    static Mutant ofRollbacks(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, Probe.ROLLBACKS, List.of(patches));
+        return new Mutant(name, property, from, bound, Probe.ROLLBACKS, List.of(patches));
     }
 
-    static Control ofMemberRollbacks(
+    static Mutant ofMemberRollbacks(
             final String name, final String property, final long from, final int bound, final Patch... patches) {
-        return new Control(name, property, from, bound, Probe.REPLICATED + Probe.ROLLBACKS, List.of(patches));
+        return new Mutant(name, property, from, bound, Probe.REPLICATED + Probe.ROLLBACKS, List.of(patches));
     }
 
     /** Turns a question for the {@link Probe} into one about this fault's kind of gateway. */

@@ -1,14 +1,14 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 
 /** The faults that are planted in offsets, take-overs and batches. Immutable; any thread. */
-final class LogControls {
+final class LogMutants {
     private static final String CURSOR = "io.fencegate.client.session.reader.FetchCursor";
 
     /** The default build tries every third, which is one for each guarantee. */
-    static final List<Control> ALL = List.of(
-            Control.of(
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
                     "a batch's condition is ignored",
                     "S7",
                     1,
@@ -18,7 +18,7 @@ final class LogControls {
                             "decideHeader",
                             "BatchHeader.offsetExpected",
                             "{ $_ = -1L; }")),
-            Control.of(
+            Mutant.of(
                     "a fetch does not check that the reader's last record has survived",
                     "S7",
                     400,
@@ -27,7 +27,7 @@ final class LogControls {
                     // The client would compare that record itself, or notice a position that does not rise.
                     Patch.body(CURSOR, "needsLastRecord", "{ return false; }"),
                     Patch.body(CURSOR, "isInOrder", "{ return true; }")),
-            Control.replicated(
+            Mutant.replicated(
                     "members keep their provisional offsets",
                     "S7",
                     1,
@@ -42,7 +42,7 @@ final class LogControls {
                             "io.fencegate.verification.simulator.replica.MemberService",
                             "offsets",
                             "{ return java.util.Collections.emptyList(); }")),
-            Control.of(
+            Mutant.of(
                     "a new holder takes its resource for empty",
                     "S8",
                     1,
@@ -51,19 +51,19 @@ final class LogControls {
                     // A catch-up that read on would not end where the open says.
                     Patch.before(
                             CURSOR, "onFound", "{ if (!isFollowing) { offsetEnd = 0L; isAccepted = true; return; } }")),
-            Control.of(
+            Mutant.of(
                     "a catch-up starts at the first offset without a snapshot",
                     "S8",
                     1,
                     1000,
                     Patch.before(CURSOR, "onRecordWhileLoading", "{ if ($2 == 0) $2 = 7; }")),
-            Control.of(
+            Mutant.of(
                     "a reader delivers a batch record by record",
                     "S9",
                     1,
                     300,
                     Patch.after(CURSOR, "advance", "{ records.commit(); committed.set(received); }")),
-            Control.of(
+            Mutant.of(
                     "recovery keeps a torn batch",
                     "S9",
                     1,
@@ -72,12 +72,12 @@ final class LogControls {
                             "io.fencegate.journal.recovery.RecordChain",
                             "verifyBatch",
                             "{ batchEnd = position + $1.batchCount(); source.unread(); }")),
-            Control.replicated(
+            Mutant.replicated(
                     "a member applies a batch before the log has all of it",
                     "S9",
                     1,
                     300,
                     Patch.body("io.fencegate.replica.state.PartialBatch", "offer", "{ return $1; }")));
 
-    private LogControls() {}
+    private LogMutants() {}
 }

@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

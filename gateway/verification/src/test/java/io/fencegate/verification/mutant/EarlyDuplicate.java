@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;

@@ -1,13 +1,13 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 
 /** The faults that are planted in a replicated gateway. Immutable; any thread. */
-final class ReplicationControls {
+final class ReplicationMutants {
     private static final String STATE = "io.fencegate.replica.state.";
 
-    static final List<Control> ALL = List.of(
-            Control.replicated(
+    static final List<Mutant> ALL = List.of(
+            Mutant.replicated(
                     "a write is acknowledged on Aeron's commit alone",
                     "S5",
                     45,
@@ -16,19 +16,19 @@ final class ReplicationControls {
                             "io.fencegate.cluster.rules.QuorumTracker",
                             "confirmedPosition",
                             "{ return positions[memberId]; }")),
-            Control.replicated(
+            Mutant.replicated(
                     "a deposed leader answers reads without a barrier",
                     "S5",
                     45,
                     300,
                     Patch.body(STATE + "LeaderRules", "onRequests", "{ }")),
-            Control.replicated(
+            Mutant.replicated(
                     "a rolled-back member ignores what its peers remember",
                     "S5",
                     3,
                     300,
                     Patch.body("io.fencegate.cluster.rules.RollbackRule", "isRolledBack", "{ return false; }")),
-            Control.replicated(
+            Mutant.replicated(
                     "a member with a full disk drops a committed record",
                     "STATE",
                     45,
@@ -39,5 +39,5 @@ final class ReplicationControls {
                             "ReplicaState.apply",
                             "{ try { $proceed($$); } catch (" + STATE + "UnfitMemberException full) { } }")));
 
-    private ReplicationControls() {}
+    private ReplicationMutants() {}
 }

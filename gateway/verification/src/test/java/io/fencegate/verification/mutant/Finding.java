@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 import java.util.Locale;
@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * How a fault was found. Immutable.
  *
- * @param control the fault
+ * @param mutant the fault
  * @param property that broke
  * @param sentence what happened
  * @param seed whose world broke first
@@ -15,10 +15,10 @@ import java.util.Locale;
  * @param others properties that seeds before it broke first
  */
 record Finding(
-        Control control, String property, String sentence, long seed, int whole, int shrunk, List<String> others) {
+        Mutant mutant, String property, String sentence, long seed, int whole, int shrunk, List<String> others) {
     /** How many seeds it took. */
     long seeds() {
-        return seed - control.from() + 1;
+        return seed - mutant.from() + 1;
     }
 
     /** Draws the table for people. @param findings in any order @return lines of Markdown */
@@ -28,7 +28,7 @@ record Finding(
             rows.append(String.format(
                     Locale.ROOT,
                     "| %s | simulator | %s | %d | %d | %d of %d | %s | %s |%n",
-                    finding.control.name(),
+                    finding.mutant.name(),
                     finding.property,
                     finding.seed,
                     finding.seeds(),

@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,74 +25,74 @@ import org.junit.jupiter.params.provider.MethodSource;
  * found, and how soon, is written to {@code target/controls.md}.
  */
 @Tag("system")
-class ControlsTest {
+class MutantsTest {
     private static final List<Finding> FINDINGS = new ArrayList<>();
     private static final Set<String> SOUND = new HashSet<>();
     private static final BiFunction<Long, String, List<String>> SHIPPED = probe(new PatchedClasses(List.of()));
 
-    static Stream<Control> faults() {
+    static Stream<Mutant> faults() {
         return Stream.of(
-                        TestForm.sample(Controls.ALL, 0, 6),
-                        ReplicationControls.ALL,
-                        TestForm.sample(LogControls.ALL, 0, 3),
-                        TestForm.sample(RegistryControls.ALL, 0, RegistryControls.ALL.size()),
-                        TestForm.sample(CheckInControls.ALL, 0, CheckInControls.ALL.size()),
-                        TestForm.sample(CheckInControls.OF_MEMBERS, 0, CheckInControls.OF_MEMBERS.size()))
+                        TestForm.sample(Mutants.ALL, 0, 6),
+                        ReplicationMutants.ALL,
+                        TestForm.sample(LogMutants.ALL, 0, 3),
+                        TestForm.sample(RegistryMutants.ALL, 0, RegistryMutants.ALL.size()),
+                        TestForm.sample(CheckInMutants.ALL, 0, CheckInMutants.ALL.size()),
+                        TestForm.sample(CheckInMutants.OF_MEMBERS, 0, CheckInMutants.OF_MEMBERS.size()))
                 .flatMap(List::stream);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
-    void isFoundByThePropertyThatItBreaks(final Control control) {
-        final PatchedClasses classes = new PatchedClasses(control.patches());
+    void isFoundByThePropertyThatItBreaks(final Mutant mutant) {
+        final PatchedClasses classes = new PatchedClasses(mutant.patches());
         final BiFunction<Long, String, List<String>> patched = probe(classes);
 
         final List<String> others = new ArrayList<>();
-        final long seed = firstBroken(control, patched, others);
+        final long seed = firstBroken(mutant, patched, others);
 
         assertEquals(List.of(), classes.unplanted(), "a class that no world needs");
-        final List<String> told = patched.apply(seed, control.ask(Probe.SHRINK));
+        final List<String> response = patched.apply(seed, mutant.ask(Probe.SHRINK));
         final Finding finding = new Finding(
-                control,
-                told.get(0),
-                told.get(1),
+                mutant,
+                response.get(0),
+                response.get(1),
                 seed,
-                Integer.parseInt(told.get(2)),
-                Integer.parseInt(told.get(3)),
+                Integer.parseInt(response.get(2)),
+                Integer.parseInt(response.get(3)),
                 others);
         FINDINGS.add(finding);
-        assertEquals(control.property(), finding.property(), finding.sentence());
-        assertEquals(control.property(), told.get(4), "what the shrunk list breaks");
+        assertEquals(mutant.property(), finding.property(), finding.sentence());
+        assertEquals(mutant.property(), response.get(4), "what the shrunk list breaks");
         assertTrue(finding.shrunk() <= finding.whole(), () -> "longer than the whole: " + finding);
-        for (long sound = control.from(); sound <= seed; sound++) {
-            if (SOUND.add(control.ask(Probe.JUDGE) + sound)) {
+        for (long sound = mutant.from(); sound <= seed; sound++) {
+            if (SOUND.add(mutant.ask(Probe.CHECK) + sound)) {
                 assertEquals(
-                        List.of(), SHIPPED.apply(sound, control.ask(Probe.JUDGE)), "without the fault, seed " + sound);
+                        List.of(), SHIPPED.apply(sound, mutant.ask(Probe.CHECK)), "without the fault, seed " + sound);
             }
         }
     }
 
     /** The first seed that breaks the named property; others that break another one first are counted. */
     private static long firstBroken(
-            final Control control, final BiFunction<Long, String, List<String>> patched, final List<String> others) {
-        for (long seed = control.from(); seed < control.from() + control.bound(); seed++) {
-            final List<String> told = patched.apply(seed, control.ask(Probe.JUDGE));
-            if (!told.isEmpty() && told.get(0).equals(control.property())) {
+            final Mutant mutant, final BiFunction<Long, String, List<String>> patched, final List<String> others) {
+        for (long seed = mutant.from(); seed < mutant.from() + mutant.bound(); seed++) {
+            final List<String> response = patched.apply(seed, mutant.ask(Probe.CHECK));
+            if (!response.isEmpty() && response.get(0).equals(mutant.property())) {
                 return seed;
             }
-            others.addAll(told.isEmpty() ? List.of() : told.subList(0, 1));
+            others.addAll(response.isEmpty() ? List.of() : response.subList(0, 1));
         }
-        return fail("not found within " + control.bound() + " seeds from " + control.from() + ": " + control.name()
+        return fail("not found within " + mutant.bound() + " seeds from " + mutant.from() + ": " + mutant.name()
                 + " others=" + others);
     }
 
     /** The default build runs only a sample of the faults, so a change of the code could outdate the others unnoticed. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("allFaults")
-    void fitsTheShippedClasses(final Control control) throws ClassNotFoundException {
-        final PatchedClasses classes = new PatchedClasses(control.patches());
+    void fitsTheShippedClasses(final Mutant mutant) throws ClassNotFoundException {
+        final PatchedClasses classes = new PatchedClasses(mutant.patches());
 
-        for (final Patch patch : control.patches()) {
+        for (final Patch patch : mutant.patches()) {
             // Initializing a class makes the JVM verify its patched bytecode.
             Class.forName(patch.className(), true, classes);
         }
@@ -100,14 +100,14 @@ class ControlsTest {
         assertEquals(List.of(), classes.unplanted());
     }
 
-    static Stream<Control> allFaults() {
+    static Stream<Mutant> allFaults() {
         return Stream.of(
-                        Controls.ALL,
-                        ReplicationControls.ALL,
-                        LogControls.ALL,
-                        RegistryControls.ALL,
-                        CheckInControls.ALL,
-                        CheckInControls.OF_MEMBERS)
+                        Mutants.ALL,
+                        ReplicationMutants.ALL,
+                        LogMutants.ALL,
+                        RegistryMutants.ALL,
+                        CheckInMutants.ALL,
+                        CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);
     }
 
@@ -133,7 +133,7 @@ class ControlsTest {
     }
 
     @AfterAll
-    static void tell() throws IOException {
+    static void writeTable() throws IOException {
         final Path table = Path.of("target", "controls.md");
         Files.createDirectories(table.getParent());
         Files.write(table, Finding.table(FINDINGS));

@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import javassist.CannotCompileException;
 import javassist.CtClass;

@@ -1,4 +1,4 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
 import io.fencegate.verification.simulator.plan.Plan;
@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
  */
 public final class Probe implements BiFunction<Long, String, List<String>> {
     /** Tells property and sentence of what breaks first; nothing if all properties hold. */
-    static final String JUDGE = "judge";
+    static final String CHECK = "judge";
 
     /** Tells property, sentence, length of the whole list, length of the shrunk one, and what that breaks. */
     static final String SHRINK = "shrink";
@@ -44,7 +44,7 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
         final String property = checked.failure().property();
         final String sentence = checked.failure().sentence();
         return switch (question.replace(REPLICATED, "").replace(ROLLBACKS, "")) {
-            case JUDGE -> List.of(property, sentence);
+            case CHECK -> List.of(property, sentence);
             case REPORT -> FailureReport.of(checked);
             case SHRINK -> {
                 final CheckedRun shrunk = Shrinker.shrink(checked, SHRINK_RUNS_MAX);

@@ -1,9 +1,9 @@
-package io.fencegate.verification.control;
+package io.fencegate.verification.mutant;
 
 import java.util.List;
 
 /** The faults that are planted in the rules of check-ins. Immutable; any thread. */
-final class CheckInControls {
+final class CheckInMutants {
     private static final String RULES = "io.fencegate.core.checkin.CheckInRules";
     private static final String SESSION = "io.fencegate.core.checkin.CheckInSession";
     private static final String SILENCE = "io.fencegate.core.checkin.SilenceWatch";
@@ -12,44 +12,44 @@ final class CheckInControls {
     private static final String PROCESSOR = "io.fencegate.sequencer.service.RegistryProcessor";
 
     /** The default build tries the first. */
-    static final List<Control> ALL = List.of(
-            Control.ofRollbacks(
+    static final List<Mutant> ALL = List.of(
+            Mutant.ofRollbacks(
                     "a directory is accepted whatever stamp the registry has",
                     "S3",
                     1,
                     300,
                     Patch.call(RULES, "asRegistered", "Stamp.equals", "{ $_ = true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a stamp is sent without being stored",
                     "STATE",
                     1,
                     300,
                     Patch.call(SESSION, "stamp", "CheckInSession.trySave", "{ $_ = true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "the registry must not have the pending stamp",
                     "STATE",
                     1,
                     300,
                     Patch.call(RULES, "asRegistered", "Stamp.isNone", "{ $_ = true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a directory must not be ahead of the sequencer",
                     "STATE",
                     1,
                     300,
                     Patch.call(RULES, "asRegistered", "Stamp.count", "{ $_ = 0L; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a run stores only one stamp",
                     "STATE",
                     1,
                     300,
                     Patch.before(SESSION, "stamp", "{ if (positionStamped >= 0L) return; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "the registry accepts a report whatever stamp it follows",
                     "S3",
                     1,
                     300,
                     Patch.call(REGISTRY, "report", "Stamp.equals", "{ $_ = true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a replaced journal may report",
                     "STATE",
                     1,
@@ -60,43 +60,43 @@ final class CheckInControls {
                             "report",
                             "Stamp.equals",
                             "{ $_ = $proceed($$) || known != null && request.journal().floor() < known.floor(); }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a start does not wait for the other server's silence",
                     "STATE",
                     1,
                     300,
                     Patch.body(SILENCE, "observe", "{ return " + SILENCE + "$Finding.SILENT; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "an empty registry lifts a refusal",
                     "STATE",
                     1,
                     300,
                     Patch.body(RULES, "isStillRefused", "{ return false; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a matching stamp lifts a refusal",
                     "STATE",
                     1,
                     300,
                     Patch.body(RULES, "mayLiftRefusal", "{ return true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a successor's floor may be below a reported fence",
                     "S3",
                     1,
                     300,
                     Patch.call(RULES, "asSuccessor", "Server.storedFloor", "{ $_ = Long.MAX_VALUE; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "--floor 0 needs no highest fence",
                     "S3",
                     1,
                     300,
                     Patch.body(RULES, "coversFences", "{ return true; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a floor is not a step above unknown losses",
                     "S3",
                     1,
                     300,
                     Patch.body(FLOORS, "stepAbove", "{ return $1; }")),
-            Control.ofRollbacks(
+            Mutant.ofRollbacks(
                     "a report does not raise the sequencer's tokens",
                     "L2",
                     1,
@@ -108,43 +108,43 @@ final class CheckInControls {
                             "{ $_ = request.isReport() ? null : $proceed($$); }")));
 
     /** Found where members check in. The default build tries the first. */
-    static final List<Control> OF_MEMBERS = List.of(
-            Control.ofMemberRollbacks(
+    static final List<Mutant> OF_MEMBERS = List.of(
+            Mutant.ofMemberRollbacks(
                     "a member is accepted whatever stamp the registry has",
                     "STATE",
                     1,
                     300,
                     Patch.call(RULES, "asRegistered", "Stamp.equals", "{ $_ = true; }")),
-            Control.ofMemberRollbacks(
+            Mutant.ofMemberRollbacks(
                     "a member that reseeds does not take over its stamp",
                     "STATE",
                     1,
                     300,
                     Patch.call(RULES, "asRegistered", "CheckInState.intent", "{ $_ = null; }")),
-            Control.ofMemberRollbacks(
+            Mutant.ofMemberRollbacks(
                     "a replaced cluster's member claims the registered floor",
                     "STATE",
                     1,
                     300,
                     Patch.call(RULES, "entryOf", "Server.storedFloor", "{ $_ = Long.MAX_VALUE; }")),
-            Control.ofMemberRollbacks(
+            Mutant.ofMemberRollbacks(
                     "a member's copy of a journal does not get its cluster's floor",
                     "STATE",
                     1,
                     300,
                     Patch.body(RULES, "entryOf", "{ return $1.journal(); }")),
-            Control.ofMemberRollbacks(
+            Mutant.ofMemberRollbacks(
                     "a member takes its peers for copies of itself",
                     "STATE",
                     1,
                     300,
                     Patch.body(SESSION, "isOfRegisteredCluster", "{ return false; }")),
-            Control.ofMemberRollbacks(
+            Mutant.ofMemberRollbacks(
                     "a rebuilt sequencer ignores its grant delay",
                     "EXCLUSION",
                     1,
                     300,
                     Patch.body("io.fencegate.core.lease.LeaseTable", "withholdUntil", "{ }")));
 
-    private CheckInControls() {}
+    private CheckInMutants() {}
 }
