@@ -41,7 +41,7 @@ final class ChildJournal {
                 token.set(resource.token());
             }
         };
-        try (Journal journal = Journal.open(JournalRig.config(Path.of(args[0])), handler)) {
+        try (Journal journal = Journal.open(JournalFixture.config(Path.of(args[0])), handler)) {
             System.out.println("generation " + journal.generation());
             if (!args[1].equals("append")) {
                 final int end = System.in.read();
@@ -61,14 +61,14 @@ final class ChildJournal {
     }
 
     private static void append(final Journal journal, final MutableLong token) {
-        final JournalRig rig = new JournalRig();
+        final JournalFixture fixture = new JournalFixture();
         final PrintStream out = System.out;
         while (!Thread.currentThread().isInterrupted()) {
             token.increment();
-            rig.raise(journal, 0, "orders", token.get());
+            fixture.raise(journal, 0, "orders", token.get());
             out.println("opened " + token.get());
             for (long sequence = 1; sequence <= WRITES_PER_TOKEN; sequence++) {
-                final long position = rig.write(journal, 0, token.get(), sequence, payload(token.get(), sequence));
+                final long position = fixture.write(journal, 0, token.get(), sequence, payload(token.get(), sequence));
                 out.println("accepted " + token.get() + " " + sequence + " " + position);
             }
             if (token.get() % 3 == 0) {

@@ -27,17 +27,17 @@ class EmptyMarkTest implements RecoveryHandler {
     @ValueSource(booleans = {false, true})
     void marksSurviveRestartsBackupsImportsAndSplits(final boolean isRetained) throws IOException {
         final Path path = root.resolve("journal");
-        try (KeptRig rig = new KeptRig(path)) {
-            rig.open().trim(0);
-            rig.open().trim(0).delete();
-            final KeptRig.Resource markedAgain = rig.open().trim(0).write(1, 1);
+        try (KeptFixture fixture = new KeptFixture(path)) {
+            fixture.open().trim(0);
+            fixture.open().trim(0).delete();
+            final KeptFixture.Resource markedAgain = fixture.open().trim(0).write(1, 1);
             markedAgain.delete();
             markedAgain.trim(0);
-            final KeptRig.Resource deletedAgain = rig.open();
+            final KeptFixture.Resource deletedAgain = fixture.open();
             deletedAgain.delete();
             deletedAgain.trim(0).delete();
             if (isRetained) {
-                rig.retain();
+                fixture.retain();
             }
         }
         assertMarks(path);
@@ -45,17 +45,17 @@ class EmptyMarkTest implements RecoveryHandler {
 
         JournalBackup.run(path, root.resolve("backups"), progress -> {});
         final Path restored = root.resolve("restored");
-        JournalRestore.prepare(root.resolve("backups"), JournalRig.config(restored))
+        JournalRestore.prepare(root.resolve("backups"), JournalFixture.config(restored))
                 .run(new Floor(100), progress -> {});
         assertMarks(restored);
 
-        final JournalConfig member = JournalRig.config(root.resolve("member"));
+        final JournalConfig member = JournalFixture.config(root.resolve("member"));
         JournalImport.run(restored, member, Floor.NONE);
         Journal.resume(member, this).close();
         assertEquals(MARKED, marked);
 
         final List<JournalConfig> children =
-                List.of(JournalRig.config(root.resolve("a")), JournalRig.config(root.resolve("b")));
+                List.of(JournalFixture.config(root.resolve("a")), JournalFixture.config(root.resolve("b")));
         try (JournalSplit split = JournalSplit.lock(path)) {
             split.write(
                     children,
@@ -69,20 +69,20 @@ class EmptyMarkTest implements RecoveryHandler {
 
     @Test
     void aJournalInWhichAnEarlierReleaseReclaimedAMarkedNameOpens() {
-        try (KeptRig rig = new KeptRig(root)) {
-            final int handle = rig.open().trim(0).handle;
-            rig.journal.appender().appendFenceReclaimed(handle, 1);
-            rig.journal.fenceLog().appendReclaim(handle, 1);
-            new JournalRig().raise(rig.journal, handle, "successor", 2);
+        try (KeptFixture fixture = new KeptFixture(root)) {
+            final int handle = fixture.open().trim(0).handle;
+            fixture.journal.appender().appendFenceReclaimed(handle, 1);
+            fixture.journal.fenceLog().appendReclaim(handle, 1);
+            new JournalFixture().raise(fixture.journal, handle, "successor", 2);
         }
-        Journal.open(JournalRig.config(root), this).close();
+        Journal.open(JournalFixture.config(root), this).close();
 
         assertEquals(List.of(), marked);
         assertNull(JournalVerifier.verify(root).violation());
     }
 
     private void assertMarks(final Path path) {
-        Journal.open(JournalRig.config(path), this).close();
+        Journal.open(JournalFixture.config(path), this).close();
         assertEquals(MARKED, marked);
         assertNull(JournalVerifier.verify(path).violation());
     }

@@ -33,7 +33,7 @@ class EmptySegmentTest {
     private static final int LAST_SEGMENT = 9;
     private static final long POSITION_LAST = 5;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path root;
@@ -46,8 +46,8 @@ class EmptySegmentTest {
     void createJournal() {
         path = root.resolve("journal");
         directory = new JournalDirectory(path);
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
             journalId = journal.journalId();
         }
     }
@@ -56,11 +56,11 @@ class EmptySegmentTest {
     void membersRestartedOnAFullDiskLeaveNoEmptySegment() {
         final JournalConfig full = new JournalConfig(path, LENGTH, RESERVE_ABOVE_ANY_DISK, 64 << 10);
         for (int sequence = 1; sequence <= 3; sequence++) {
-            Journal.resume(full, rig).close();
-            try (Journal journal = Journal.resume(full, rig)) {
+            Journal.resume(full, fixture).close();
+            try (Journal journal = Journal.resume(full, fixture)) {
                 assertTrue(journal.isDiskFull());
                 assertTrue(journal.appender().hasRoom(1), "committed records can be applied");
-                rig.write(journal, 0, 7, sequence, "value");
+                fixture.write(journal, 0, 7, sequence, "value");
             }
         }
         final SegmentSearch search = new SegmentSearch(directory, journalId, Checkpoint.NONE);
@@ -76,7 +76,7 @@ class EmptySegmentTest {
     void singleGatewaysRestartedOnAFullDiskStayReadable() {
         final JournalConfig full = new JournalConfig(path, LENGTH, RESERVE_ABOVE_ANY_DISK, 64 << 10);
         for (int restart = 0; restart < 3; restart++) {
-            Journal.open(full, rig).close();
+            Journal.open(full, fixture).close();
         }
         assertWhole(path);
     }
@@ -105,8 +105,8 @@ class EmptySegmentTest {
     void aMemberContinuesAfterTheLastRecord() throws IOException {
         writeWithEmptySegments();
 
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
-            assertEquals(List.of("orders token=7 last=7/3 at 1/5"), rig.told);
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture)) {
+            assertEquals(List.of("orders token=7 last=7/3 at 1/5"), fixture.told);
             assertNull(journal.recovered().cut());
         }
         assertWhole(path);
@@ -119,8 +119,8 @@ class EmptySegmentTest {
         new JournalRepair(path).cutAt(POSITION_LAST + 1);
         segments(2, 1, POSITION_LAST).close();
 
-        try (Journal journal = Journal.open(JournalRig.config(path), Floor.NONE, rig)) {
-            assertEquals(List.of("orders token=7 last=7/3 at 1/5"), rig.told);
+        try (Journal journal = Journal.open(JournalFixture.config(path), Floor.NONE, fixture)) {
+            assertEquals(List.of("orders token=7 last=7/3 at 1/5"), fixture.told);
             assertEquals(POSITION_LAST + 1, journal.position());
         }
         assertNull(JournalVerifier.verify(path).violation());
@@ -143,7 +143,7 @@ class EmptySegmentTest {
 
         JournalRewind.to(path, POSITION_LAST - 1);
 
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture)) {
             assertEquals(POSITION_LAST - 1, journal.position());
         }
     }
@@ -151,7 +151,7 @@ class EmptySegmentTest {
     @Test
     void aFollowerThatWaitsAtOnePassesIt() throws IOException {
         final CachedNanoClock clock = new CachedNanoClock();
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig);
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture);
                 JournalReader reader = Replay.of(path).open(clock)) {
             assertEquals(List.of(1L, 2L), positions(reader));
             append(journal.fenceLog(), 3, 3);
@@ -167,7 +167,7 @@ class EmptySegmentTest {
         segments(1, 3, 2).close();
 
         assertEquals(3, JournalVerifier.verify(path).violation().position());
-        assertThrows(JournalCorruptException.class, () -> Journal.resume(JournalRig.config(path), rig));
+        assertThrows(JournalCorruptException.class, () -> Journal.resume(JournalFixture.config(path), fixture));
     }
 
     /** Records are in segments 1, 3, 7 and 9. Segment 2 still has its preallocated space, as after a kill. */
@@ -175,7 +175,7 @@ class EmptySegmentTest {
         final Path original = path;
         path = root.resolve("member");
         directory = new JournalDirectory(path);
-        try (Journal journal = Journal.resume(JournalRig.config(original), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(original), fixture)) {
             JournalFloorTest.copy(original, path);
             long position = 2;
             for (int number = 3; number <= LAST_SEGMENT; number++) {

@@ -43,10 +43,10 @@ class FewOpenFilesTest {
 
     /** The process that may open few files. */
     public static void main(final String[] args) throws IOException {
-        final JournalRig rig = new JournalRig();
-        try (Journal journal = rig.openTold(Path.of(args[0]))) {
-            rig.raise(journal, 0, "orders", 12);
-            fill(rig, journal, 3);
+        final JournalFixture fixture = new JournalFixture();
+        try (Journal journal = fixture.openTold(Path.of(args[0]))) {
+            fixture.raise(journal, 0, "orders", 12);
+            fill(fixture, journal, 3);
             for (int left = 0; left <= FILES_LEFT_MAX; left++) {
                 final Deque<Closeable> held = takeAll();
                 for (int i = 0; i < left; i++) {
@@ -60,7 +60,7 @@ class FewOpenFilesTest {
                 if (left == 0 && !isFull || left == FILES_LEFT_MAX && isFull) {
                     throw new IllegalStateException("left=" + left + " isFull=" + isFull);
                 }
-                fill(rig, journal, journal.segment() + 1);
+                fill(fixture, journal, journal.segment() + 1);
             }
         }
     }
@@ -76,10 +76,10 @@ class FewOpenFilesTest {
         }
     }
 
-    private static void fill(final JournalRig rig, final Journal journal, final int segment) {
+    private static void fill(final JournalFixture fixture, final Journal journal, final int segment) {
         while (journal.segment() < segment) {
             tend(journal);
-            rig.writeBytes(journal, 0, 12, ++sequence, LARGE);
+            fixture.writeBytes(journal, 0, 12, ++sequence, LARGE);
         }
     }
 

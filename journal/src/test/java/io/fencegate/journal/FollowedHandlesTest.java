@@ -10,22 +10,22 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowedHandlesTest {
     @Test
     void onlyWritesOfAFollowedHandleAreNoticed(@TempDir final Path path) {
-        final JournalRig rig = new JournalRig();
-        try (Journal journal = Journal.open(JournalRig.config(path), rig)) {
+        final JournalFixture fixture = new JournalFixture();
+        try (Journal journal = Journal.open(JournalFixture.config(path), fixture)) {
             final FollowedHandles followed = journal.followed();
-            rig.raise(journal, 0, "orders", 7);
-            rig.raise(journal, 1, "ledger", 8);
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.raise(journal, 1, "ledger", 8);
             followed.add(1);
             followed.add(Long.SIZE);
-            rig.write(journal, 0, 7, 1, "other");
+            fixture.write(journal, 0, 7, 1, "other");
             assertEquals(0, followed.position());
 
-            rig.write(journal, 1, 8, 1, "followed");
+            fixture.write(journal, 1, 8, 1, "followed");
             final long position = journal.position();
             assertEquals(position, followed.position());
 
             followed.remove(1);
-            rig.write(journal, 1, 8, 2, "no longer followed");
+            fixture.write(journal, 1, 8, 2, "no longer followed");
             assertEquals(position, followed.position());
         }
     }

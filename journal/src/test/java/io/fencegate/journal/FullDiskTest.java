@@ -43,7 +43,7 @@ class FullDiskTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private Path disk;
     private long token;
     private long sequence;
@@ -64,7 +64,7 @@ class FullDiskTest {
         final JournalConfig config = new JournalConfig(disk.resolve("journal"), MEBIBYTE, FREE_FLOOR, 64 << 10);
         fill(disk.resolve("ballast-1"), 4 * MEBIBYTE);
         fill(disk.resolve("ballast-2"), 3 * MEBIBYTE);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             raise(journal);
             writeUntilFull(journal);
             assertTrue(Files.getFileStore(disk).getUsableSpace() >= FREE_FLOOR, "the floor is left alone");
@@ -94,7 +94,7 @@ class FullDiskTest {
         final JournalConfig config = new JournalConfig(disk.resolve("journal"), MEBIBYTE, 24 * MEBIBYTE, 64 << 10);
         final byte[] chunk = new byte[32 << 10];
         fill(disk.resolve("ballast"), 12 * MEBIBYTE);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             raise(journal);
             writeUntilFull(journal);
             while (journal.hasRoomForChunks(1, chunk.length) || journal.requestRoomForChunks()) {
@@ -142,21 +142,21 @@ class FullDiskTest {
 
     @Test
     void onAFullDiskRetentionFreesEvenASmallShareOfTheKeptRecords() {
-        try (KeptRig kept = new KeptRig(temporary.resolve("journal"))) {
-            final KeptRig.Resource resource = kept.open().trim(0);
+        try (KeptFixture kept = new KeptFixture(temporary.resolve("journal"))) {
+            final KeptFixture.Resource resource = kept.open().trim(0);
             for (int record = 0; record < 40; record++) {
                 resource.write(1, 60_000);
             }
             kept.retain();
             resource.trim(2);
             kept.checkpoint();
-            final long before = KeptRig.list(kept.path).length();
-            JournalRetention.withoutWaiting(JournalRig.config(kept.path)).keepFrom(1, Long.MAX_VALUE);
-            assertEquals(before, KeptRig.list(kept.path).length());
+            final long before = KeptFixture.list(kept.path).length();
+            JournalRetention.withoutWaiting(JournalFixture.config(kept.path)).keepFrom(1, Long.MAX_VALUE);
+            assertEquals(before, KeptFixture.list(kept.path).length());
 
             JournalRetention.withoutWaiting(new JournalConfig(kept.path, MEBIBYTE, Long.MAX_VALUE >> 1, 64 << 10))
                     .keepFrom(1, Long.MAX_VALUE);
-            assertTrue(KeptRig.list(kept.path).length() < before - 2 * 60_000);
+            assertTrue(KeptFixture.list(kept.path).length() < before - 2 * 60_000);
             kept.assertKept(kept.path);
         }
     }
@@ -166,7 +166,7 @@ class FullDiskTest {
         mount("tmpfs");
         final Path path = disk.resolve("journal");
         final byte[] payload = new byte[64 << 10];
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             raise(journal);
             fill(disk.resolve("others"), Long.MAX_VALUE);
             journal.tend(System.nanoTime());
@@ -174,13 +174,13 @@ class FullDiskTest {
 
             assertFalse(journal.appender().hasRoomForBatch(16, 16 * payload.length));
             assertThrows(IllegalStateException.class, () -> journal.appender().beginBatch(16, 16 * payload.length, 0));
-            assertEquals(4, rig.batch(journal, 0, token, 1, 2, payload));
+            assertEquals(4, fixture.batch(journal, 0, token, 1, 2, payload));
 
             Files.delete(disk.resolve("others"));
             while (!journal.appender().hasRoomForBatch(16, 16 * payload.length)) {
                 journal.tend(System.nanoTime());
             }
-            assertEquals(20, rig.batch(journal, 0, token, 3, 16, payload));
+            assertEquals(20, fixture.batch(journal, 0, token, 3, 16, payload));
         }
         assertEquals(18, JournalVerifier.verify(path).writesAccepted());
     }
@@ -188,8 +188,8 @@ class FullDiskTest {
     @Test
     void retentionFreesAFullDiskWhoseReserveIsSmallerThanTheKeptRecords() throws Exception {
         mount("tmpfs", 32);
-        try (KeptRig kept = new KeptRig(disk.resolve("journal"))) {
-            final KeptRig.Resource resource = kept.open().trim(0);
+        try (KeptFixture kept = new KeptFixture(disk.resolve("journal"))) {
+            final KeptFixture.Resource resource = kept.open().trim(0);
             for (int segment = 0; segment < 12; segment++) {
                 resource.write(10, 60_000);
                 kept.nextSegment();
@@ -213,7 +213,7 @@ class FullDiskTest {
     @Test
     void lastRecordsThatCannotBeCopiedPinTheirSegmentAndLaterOnesAreRemoved() throws Exception {
         mount("tmpfs", 32);
-        try (KeptRig kept = new KeptRig(disk.resolve("journal"))) {
+        try (KeptFixture kept = new KeptFixture(disk.resolve("journal"))) {
             for (int resource = 0; resource < 10; resource++) {
                 kept.open().write(1, 60_000);
             }
@@ -242,7 +242,7 @@ class FullDiskTest {
     void aFullCopyOnWriteDiskStillTakesWhatWasPreallocated() throws Exception {
         mount("btrfs", 128);
         final Path path = disk.resolve("journal");
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             raise(journal);
             journal.sync();
             fill(disk.resolve("others"), Long.MAX_VALUE);
@@ -251,7 +251,7 @@ class FullDiskTest {
 
             for (int i = 0; i < 10; i++) {
                 raise(journal);
-                rig.write(journal, 0, token, ++sequence, PAYLOAD);
+                fixture.write(journal, 0, token, ++sequence, PAYLOAD);
                 journal.sync();
             }
 
@@ -261,7 +261,7 @@ class FullDiskTest {
             Files.delete(disk.resolve("others"));
             assertEquals(0, run("sync", "-f", disk.toString()));
             awaitSpace(journal);
-            rig.write(journal, 0, token, ++sequence, PAYLOAD);
+            fixture.write(journal, 0, token, ++sequence, PAYLOAD);
         }
         assertNull(JournalVerifier.verify(path).violation());
         assertEquals(23, JournalVerifier.verify(path).positionLast());
@@ -272,7 +272,7 @@ class FullDiskTest {
     void pagesWithoutSpaceRefuseWritesUntilSpaceReturns() throws Exception {
         mount("tmpfs");
         final Path path = disk.resolve("journal");
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             raise(journal);
             final String segment = new JournalDirectory(path).segmentFile(1, 1).toString();
             assertEquals(0, run("fallocate", "--punch-hole", "--offset", "512K", "--length", "512K", segment));
@@ -283,7 +283,7 @@ class FullDiskTest {
             }
             assertTrue(journal.isDiskFull());
             while (journal.appender().hasRoom(PAYLOAD.length())) {
-                rig.write(journal, 0, token, ++sequence, PAYLOAD);
+                fixture.write(journal, 0, token, ++sequence, PAYLOAD);
             }
             assertEquals(8, sequence, "the pages before the hole are used");
             raise(journal);
@@ -291,7 +291,7 @@ class FullDiskTest {
             Files.delete(disk.resolve("others"));
             awaitSpace(journal);
             assertFalse(journal.isDiskFull());
-            rig.write(journal, 0, token, ++sequence, PAYLOAD);
+            fixture.write(journal, 0, token, ++sequence, PAYLOAD);
         }
         assertNull(JournalVerifier.verify(path).violation());
     }
@@ -300,12 +300,12 @@ class FullDiskTest {
     void whatAKilledWriterHadTakenAheadIsEnoughToStart() throws Exception {
         mount("tmpfs");
         final Path killed = disk.resolve("killed");
-        try (Journal journal = JournalRig.open(disk.resolve("journal"))) {
+        try (Journal journal = JournalFixture.open(disk.resolve("journal"))) {
             journal.tend(System.nanoTime());
             JournalFloorTest.copy(disk.resolve("journal"), killed);
         }
         fill(disk.resolve("others"), Long.MAX_VALUE);
-        try (Journal journal = JournalRig.open(killed)) {
+        try (Journal journal = JournalFixture.open(killed)) {
             raise(journal);
         }
         assertNull(JournalVerifier.verify(killed).violation());
@@ -316,14 +316,14 @@ class FullDiskTest {
     void aStopKeepsSpaceToStartWithManyNewResources() throws Exception {
         mount("tmpfs", 96);
         final JournalConfig config = new JournalConfig(disk.resolve("journal"), 16 * MEBIBYTE, 0, 64 << 10);
-        try (Journal journal = Journal.open(config, Floor.NONE, rig)) {
+        try (Journal journal = Journal.open(config, Floor.NONE, fixture)) {
             for (int handle = 0; handle < 60_000; handle++) {
                 journal.tend(System.nanoTime());
-                rig.raise(journal, handle, "accounts/customer-" + handle, 7);
+                fixture.raise(journal, handle, "accounts/customer-" + handle, 7);
             }
         }
         fill(disk.resolve("others"), Long.MAX_VALUE);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             assertEquals(2, journal.generation());
         }
     }
@@ -346,14 +346,14 @@ class FullDiskTest {
         Files.deleteIfExists(directory.fenceLog(checkpoint + 1));
         fill(disk.resolve("rest"), Files.getFileStore(disk).getUsableSpace() - config.fenceLogReserveLength());
 
-        final String error = assertThrows(UncheckedIOException.class, () -> Journal.open(config, rig))
+        final String error = assertThrows(UncheckedIOException.class, () -> Journal.open(config, fixture))
                 .getMessage();
         assertTrue(error.matches("checkpoint cannot be written: .* lengthMax=\\d+; .* free .*"), error);
         assertEquals(List.of(checkpoint), directory.checkpoints());
         assertEquals(List.of(checkpoint), directory.fenceLogs());
 
         Files.delete(disk.resolve("reserved-by-the-last-stop"));
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             assertTrue(journal.isDiskFull());
             assertTrue(journal.appender().hasRoomForFence());
         }
@@ -365,11 +365,11 @@ class FullDiskTest {
         mount("tmpfs");
         final Path killed = disk.resolve("killed");
         final long synced;
-        try (Journal journal = JournalRig.open(disk.resolve("journal"))) {
+        try (Journal journal = JournalFixture.open(disk.resolve("journal"))) {
             raise(journal);
             synced = journal.sync();
             for (int i = 1; i <= 10; i++) {
-                rig.write(journal, 0, token, i, PAYLOAD);
+                fixture.write(journal, 0, token, i, PAYLOAD);
             }
             journal.tend(System.nanoTime());
             JournalFloorTest.copy(disk.resolve("journal"), killed);
@@ -380,7 +380,7 @@ class FullDiskTest {
         Files.write(segment, bytes, StandardOpenOption.WRITE);
         fill(disk.resolve("others"), Long.MAX_VALUE);
 
-        try (Journal journal = Journal.open(new JournalConfig(killed, MEBIBYTE, FREE_FLOOR, 64 << 10), rig)) {
+        try (Journal journal = Journal.open(new JournalConfig(killed, MEBIBYTE, FREE_FLOOR, 64 << 10), fixture)) {
             assertEquals(synced, journal.recovered().position());
             assertFalse(Files.exists(killed.resolve("aside")), "what was cut stays where it is");
         }
@@ -390,13 +390,13 @@ class FullDiskTest {
     private void startsWhereNothingIsLeftForWrites(final JournalConfig config) throws IOException {
         final Path others = disk.resolve("others");
         fill(others, Long.MAX_VALUE);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             assertFalse(journal.appender().hasRoom(1));
             raise(journal);
             Files.delete(others);
             Files.delete(disk.resolve("ballast-2"));
             awaitSpace(journal);
-            rig.write(journal, 0, token, ++sequence, PAYLOAD);
+            fixture.write(journal, 0, token, ++sequence, PAYLOAD);
         }
         assertNull(JournalVerifier.verify(config.directory()).violation());
     }
@@ -406,7 +406,7 @@ class FullDiskTest {
         final long before = sequence;
         while (journal.appender().recordsMax() == 0 || journal.appender().hasRoom(PAYLOAD.length())) {
             if (journal.appender().recordsMax() > 0) {
-                rig.write(journal, 0, token, ++sequence, PAYLOAD);
+                fixture.write(journal, 0, token, ++sequence, PAYLOAD);
             }
             journal.tend(System.nanoTime());
             journal.seal();
@@ -416,7 +416,7 @@ class FullDiskTest {
 
     private void raise(final Journal journal) {
         assertTrue(journal.appender().hasRoomForFence());
-        rig.raise(journal, 0, "orders", ++token);
+        fixture.raise(journal, 0, "orders", ++token);
         sequence = 0;
     }
 

@@ -62,30 +62,30 @@ class GoldenJournalTest {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     /** Two generations; the first goes on in a second segment, the second begins behind a checkpoint. */
     private void write(final Path target) {
         final JournalConfig config = new JournalConfig(target, 1 << 20, 0, 64 << 10);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             journal.appender().timestampNs(TimeUnit.SECONDS.toNanos(1_800_000_000));
-            rig.raise(journal, 0, "orders/\u00e9", 11);
-            rig.write(journal, 0, 11, 1, "hello");
+            fixture.raise(journal, 0, "orders/\u00e9", 11);
+            fixture.write(journal, 0, 11, 1, "hello");
             for (int i = 2; i <= 1 + ZEROS_WRITES; i++) {
-                rig.write(journal, 0, 11, i, ZEROS);
+                fixture.write(journal, 0, 11, i, ZEROS);
             }
-            rig.raise(journal, 1, "stock", 12);
+            fixture.raise(journal, 1, "stock", 12);
             journal.sync();
         }
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             journal.appender().timestampNs(TimeUnit.SECONDS.toNanos(1_800_000_001));
-            rig.raise(journal, 0, "orders/\u00e9", 13, "host-b:2", "bob");
-            rig.write(journal, 0, 13, 1, "world");
+            fixture.raise(journal, 0, "orders/\u00e9", 13, "host-b:2", "bob");
+            fixture.write(journal, 0, 13, 1, "world");
             journal.appender()
                     .appendRefused(new Refusal()
                             .request(21, 11, 3, 77)
                             .resource(0, 13)
-                            .identity(JournalRig.utf8("host-a:1"), JournalRig.utf8("alice"))
+                            .identity(JournalFixture.utf8("host-a:1"), JournalFixture.utf8("alice"))
                             .omitted(2));
             final UnsafeBuffer name = new UnsafeBuffer("nowhere".getBytes(StandardCharsets.US_ASCII));
             journal.appender()
@@ -144,9 +144,9 @@ class GoldenJournalTest {
         assertNull(report.violation());
         assertEquals(2, report.generations());
 
-        try (Journal journal = Journal.open(JournalRig.config(restored), Floor.NONE, rig)) {
+        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.NONE, fixture)) {
             assertEquals(3, journal.generation());
-            assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), rig.told);
+            assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), fixture.told);
         }
     }
 
@@ -165,11 +165,11 @@ class GoldenJournalTest {
     @Test
     void thePageReadsWholeBatchesAndTrims() throws Exception {
         final Path written = directory.resolve("written");
-        try (Journal journal = JournalRig.open(written)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.batch(journal, 0, 7, 1, 2, new byte[3]);
+        try (Journal journal = JournalFixture.open(written)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.batch(journal, 0, 7, 1, 2, new byte[3]);
             journal.appender().appendTrimmed(0, 7, 1);
-            rig.batch(journal, 0, 7, 3, 2, new byte[3]);
+            fixture.batch(journal, 0, 7, 3, 2, new byte[3]);
             JournalBatchTest.overwrite(written, journal.appender().lastLocator(), 0, new byte[Integer.BYTES]);
         }
         assertEquals(

@@ -41,7 +41,7 @@ class JournalBackupTest {
     private static final int DELETION_CRC = -1;
     private static final Floor HIGH = new Floor(1_000_000);
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private Path source;
     private Path backups;
     private Path restored;
@@ -55,8 +55,8 @@ class JournalBackupTest {
 
     @Test
     void aTailersHoleIsNotCopiedAndKeepsTheSegmentShared() throws IOException {
-        JournalRig.open(source).close();
-        JournalRig.open(source).close();
+        JournalFixture.open(source).close();
+        JournalFixture.open(source).close();
         final Path first = JournalBackup.run(source, backups, QUIET).directory();
         final Path segment = source.resolveSibling(FIRST_SEGMENT);
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
@@ -73,12 +73,12 @@ class JournalBackupTest {
         final AtomicBoolean isDone = new AtomicBoolean();
         final AtomicLong appended = new AtomicLong();
         final List<JournalBackup.Result> results = new ArrayList<>();
-        try (Journal journal = JournalRig.open(source)) {
+        try (Journal journal = JournalFixture.open(source)) {
             final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
                 for (int token = 1; !isDone.get(); token++) {
-                    rig.raise(journal, (token - 1) % 3, "r" + (token - 1) % 3, token);
+                    fixture.raise(journal, (token - 1) % 3, "r" + (token - 1) % 3, token);
                     for (int sequence = 1; sequence <= 20; sequence++) {
-                        appended.set(rig.write(journal, (token - 1) % 3, token, sequence, "x".repeat(500)));
+                        appended.set(fixture.write(journal, (token - 1) % 3, token, sequence, "x".repeat(500)));
                     }
                     if (token % 7 == 0) {
                         journal.sync();
@@ -100,7 +100,7 @@ class JournalBackupTest {
         }
         for (final JournalBackup.Result result : results) {
             final Path target = restored.resolve(result.directory().getFileName());
-            JournalRestore.prepare(result.directory(), JournalRig.config(target))
+            JournalRestore.prepare(result.directory(), JournalFixture.config(target))
                     .run(HIGH, QUIET);
             assertEquals(
                     JournalHash.of(source, 1, result.position(), false),
@@ -124,8 +124,8 @@ class JournalBackupTest {
                 JournalBackup.run(source, backups, QUIET).directory().resolve(FIRST_SEGMENT)));
         restore(HIGH);
 
-        try (Journal journal = Journal.open(JournalRig.config(restored), Floor.UNTOLD, rig)) {
-            assertEquals(List.of("orders token=12 last=12/1 at 2/65"), rig.told);
+        try (Journal journal = Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture)) {
+            assertEquals(List.of("orders token=12 last=12/1 at 2/65"), fixture.told);
             assertEquals(HIGH.token(), journal.recovered().floor());
         }
     }
@@ -148,23 +148,23 @@ class JournalBackupTest {
     void aReclaimDuringACopyCountsOnlyIfTheCopyHasItsDeletion(final boolean isBeforeEnd, final String expected)
             throws IOException {
         Files.createDirectories(restored);
-        try (Journal journal = JournalRig.open(source)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
+        try (Journal journal = JournalFixture.open(source)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
             new LiveCopy(source, new BackupFiles(restored, new FileCopy(bytes -> {}))).run(() -> {
                 final LiveCopy.End earlier = new JournalEndFinder(source).find();
-                journal.appender().appendAccepted(0, 11, 2, DELETION_CRC, JournalRig.utf8(""), 0, 0);
+                journal.appender().appendAccepted(0, 11, 2, DELETION_CRC, JournalFixture.utf8(""), 0, 0);
                 journal.appender().appendFenceReclaimed(0, 11);
                 journal.fenceLog().appendReclaim(0, 11);
-                rig.raise(journal, 0, "invoices", 12);
-                rig.write(journal, 0, 12, 1, "two");
+                fixture.raise(journal, 0, "invoices", 12);
+                fixture.write(journal, 0, 12, 1, "two");
                 return isBeforeEnd ? new JournalEndFinder(source).find() : earlier;
             });
         }
 
         JournalBackup.verify(restored, isBeforeEnd ? 7 : 3, source);
-        Journal.open(JournalRig.config(restored), HIGH, rig).close();
-        assertEquals(List.of(expected), rig.told);
+        Journal.open(JournalFixture.config(restored), HIGH, fixture).close();
+        assertEquals(List.of(expected), fixture.told);
     }
 
     @Test
@@ -188,7 +188,7 @@ class JournalBackupTest {
     @Test
     void aJournalWhoseHistoryStartsAfterItsLastRecordIsBackedUp() throws IOException {
         write(11, 60);
-        JournalRig.open(source).close();
+        JournalFixture.open(source).close();
         assertEquals(64, retainNothing());
 
         assertEquals(63, JournalBackup.run(source, backups, QUIET).position());
@@ -243,7 +243,7 @@ class JournalBackupTest {
     void anInterruptedBackupIsNeitherRestoredNorStarted() throws IOException {
         write(11, 1);
         final Path whole = JournalBackup.run(source, backups, QUIET).directory();
-        assertThrows(JournalForeignException.class, () -> JournalRig.open(whole.resolve("journal")));
+        assertThrows(JournalForeignException.class, () -> JournalFixture.open(whole.resolve("journal")));
         Files.move(whole, backups.resolve("incomplete"));
 
         assertThrows(UnusableDirectoryException.class, () -> restore(HIGH));
@@ -256,7 +256,7 @@ class JournalBackupTest {
         write(11, 1);
         JournalBackup.run(source, backups, QUIET);
         assertThrows(FloorMissingException.class, () -> restore(new Floor(11)));
-        final JournalRestore restore = JournalRestore.prepare(backups, JournalRig.config(restored));
+        final JournalRestore restore = JournalRestore.prepare(backups, JournalFixture.config(restored));
         // An Error skips the clean-up, as a kill would.
         assertThrows(
                 InternalError.class,
@@ -265,7 +265,7 @@ class JournalBackupTest {
                         throw new InternalError("killed");
                     }
                 }));
-        assertThrows(JournalForeignException.class, () -> JournalRig.open(restored));
+        assertThrows(JournalForeignException.class, () -> JournalFixture.open(restored));
 
         restore(HIGH);
         assertThrows(UnusableDirectoryException.class, () -> restore(HIGH));
@@ -278,7 +278,7 @@ class JournalBackupTest {
         write(12, 5);
         JournalBackup.checkManifest(
                 JournalBackup.run(source, backups, QUIET).directory().resolve("journal"));
-        JournalRestore.prepare(older, JournalRig.config(restored)).run(HIGH, QUIET);
+        JournalRestore.prepare(older, JournalFixture.config(restored)).run(HIGH, QUIET);
 
         assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(restored, backups, QUIET));
     }
@@ -292,13 +292,13 @@ class JournalBackupTest {
         final Map<Path, FileTime> before = modificationTimes(backups);
 
         for (final Path path : List.of(backup.resolve("journal"), link, backup, backups, backups.resolve("new/x"))) {
-            final JournalConfig config = JournalRig.config(path);
+            final JournalConfig config = JournalFixture.config(path);
             assertRefused(() -> JournalCheckpoint.write(path, 0));
             assertRefused(() -> new JournalRepair(path).cutAt(10));
             assertRefused(() -> new JournalRetention(path).keepFrom(50));
-            assertRefused(() -> Journal.open(config, HIGH, rig));
-            assertRefused(() -> Journal.resume(config, rig));
-            assertRefused(() -> JournalImport.run(path, JournalRig.config(restored), HIGH));
+            assertRefused(() -> Journal.open(config, HIGH, fixture));
+            assertRefused(() -> Journal.resume(config, fixture));
+            assertRefused(() -> JournalImport.run(path, JournalFixture.config(restored), HIGH));
             assertRefused(() -> JournalImport.run(source, config, HIGH));
             assertRefused(() -> JournalRestore.prepare(backups, config));
             assertRefused(() -> JournalBackup.run(source, path.resolve("nested"), QUIET));
@@ -312,7 +312,7 @@ class JournalBackupTest {
         final Path backup = JournalBackup.run(source, backups, QUIET).directory();
         final Path copy = Files.move(backup, Files.createDirectory(restored).resolve(backup.getFileName()));
 
-        JournalRestore.prepare(copy, JournalRig.config(restored.resolve("journal")))
+        JournalRestore.prepare(copy, JournalFixture.config(restored.resolve("journal")))
                 .run(HIGH, QUIET);
         assertTrue(JournalCheckpoint.write(restored.resolve("journal"), 0).position() > 3);
     }
@@ -321,16 +321,16 @@ class JournalBackupTest {
     void aBackupCopiedIntoADirectoryAboveAJournalDoesNotStopItsGateway() throws IOException {
         write(11, 1);
         final Path backup = JournalBackup.run(source, backups, QUIET).directory();
-        final JournalConfig below = JournalRig.config(restored.resolve("data/journal"));
+        final JournalConfig below = JournalFixture.config(restored.resolve("data/journal"));
         JournalRestore.prepare(backup, below).run(HIGH, QUIET);
-        assertRefused(() -> Journal.open(JournalRig.config(backup.resolve("data/journal")), HIGH, rig));
+        assertRefused(() -> Journal.open(JournalFixture.config(backup.resolve("data/journal")), HIGH, fixture));
 
         for (final String name : List.of("journal", "manifest")) {
             Files.move(backup.resolve(name), restored.resolve(name));
         }
 
         assertTrue(JournalCheckpoint.write(below.directory(), 0).position() > 3);
-        Journal.open(below, Floor.UNTOLD, rig).close();
+        Journal.open(below, Floor.UNTOLD, fixture).close();
         assertRefused(() -> JournalCheckpoint.write(restored, 0));
         assertRefused(() -> JournalCheckpoint.write(restored.resolve("journal"), 0));
     }
@@ -365,7 +365,7 @@ class JournalBackupTest {
     void aTargetThatHoldsSomethingElseIsRefused() throws IOException {
         write(11, 1);
         JournalBackup.run(source, backups, QUIET);
-        JournalRig.open(restored).close();
+        JournalFixture.open(restored).close();
 
         assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(restored, backups, QUIET));
         assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(source, restored, QUIET));
@@ -373,10 +373,10 @@ class JournalBackupTest {
     }
 
     private void write(final long token, final int writes) {
-        try (Journal journal = JournalRig.open(source)) {
-            rig.raise(journal, 0, "orders", token);
+        try (Journal journal = JournalFixture.open(source)) {
+            fixture.raise(journal, 0, "orders", token);
             for (int sequence = 1; sequence <= writes; sequence++) {
-                rig.writeBytes(journal, 0, token, sequence, new byte[60_000]);
+                fixture.writeBytes(journal, 0, token, sequence, new byte[60_000]);
             }
             journal.sync();
         }
@@ -388,7 +388,7 @@ class JournalBackupTest {
     }
 
     private void restore(final Floor floor) throws IOException {
-        JournalRestore.prepare(backups, JournalRig.config(restored)).run(floor, QUIET);
+        JournalRestore.prepare(backups, JournalFixture.config(restored)).run(floor, QUIET);
     }
 
     private static void assertRefused(final Executable change) {
@@ -410,6 +410,6 @@ class JournalBackupTest {
     private void assertRestoreFails(final String reason) {
         final JournalCorruptException failure = assertThrows(JournalCorruptException.class, () -> restore(HIGH));
         assertTrue(failure.reason().contains(reason), failure.reason());
-        assertThrows(FloorMissingException.class, () -> Journal.open(JournalRig.config(restored), Floor.UNTOLD, rig));
+        assertThrows(FloorMissingException.class, () -> Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture));
     }
 }

@@ -29,7 +29,7 @@ class JournalBatchTest {
     private static final int PAGE_LENGTH = 4096;
     private static final long TOKEN = 7;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path root;
@@ -39,18 +39,18 @@ class JournalBatchTest {
         try (Journal journal = start();
                 JournalReader reader = JournalReader.open(path())) {
             assertEquals(2, read(reader).size());
-            rig.beginBatch(journal, 4, 10);
+            fixture.beginBatch(journal, 4, 10);
             for (int sequence = 1; sequence <= 3; sequence++) {
-                rig.inBatch(journal, 0, TOKEN, sequence, payload(10));
+                fixture.inBatch(journal, 0, TOKEN, sequence, payload(10));
             }
 
             assertEquals(List.of(), read(reader));
             assertNull(reader.cut(), "a batch that is being appended is no damage");
             assertEquals(2, journal.sync());
             assertEquals(2, JournalCheckpoint.write(path(), 0).position());
-            assertThrows(IllegalStateException.class, () -> rig.write(journal, 0, TOKEN, 4, "between"));
+            assertThrows(IllegalStateException.class, () -> fixture.write(journal, 0, TOKEN, 4, "between"));
 
-            rig.inBatch(journal, 0, TOKEN, 4, payload(10));
+            fixture.inBatch(journal, 0, TOKEN, 4, payload(10));
             assertEquals(List.of("3 0/4", "4 1/4", "5 2/4", "6 3/4"), read(reader));
             assertEquals(6, journal.sync());
         }
@@ -62,7 +62,7 @@ class JournalBatchTest {
                 JournalReader reader = JournalReader.open(path())) {
             final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < 300; i++) {
-                    rig.batch(journal, 0, TOKEN, 1 + 100 * i, 100, payload(100));
+                    fixture.batch(journal, 0, TOKEN, 1 + 100 * i, 100, payload(100));
                 }
             });
             while (reader.position() < 30_002 && !writer.isCompletedExceptionally()) {
@@ -78,11 +78,11 @@ class JournalBatchTest {
     @Test
     void aPlainWriteAfterABatchOrAChunkHasNeitherBatchNorFlags() {
         try (Journal journal = start()) {
-            rig.batch(journal, 0, TOKEN, 1, 2, payload(10));
-            rig.write(journal, 0, TOKEN, 3, "plain");
+            fixture.batch(journal, 0, TOKEN, 1, 2, payload(10));
+            fixture.write(journal, 0, TOKEN, 3, "plain");
             journal.appender().beginBatch(1, 10, RecordView.FLAG_CHUNK);
-            rig.inBatch(journal, 0, TOKEN, 4, payload(10));
-            rig.batch(journal, 0, TOKEN, 5, 1, payload(10));
+            fixture.inBatch(journal, 0, TOKEN, 4, payload(10));
+            fixture.batch(journal, 0, TOKEN, 5, 1, payload(10));
         }
         try (JournalReader reader = Replay.of(path()).positions(4, 7).open()) {
             assertEquals(List.of("4 1/2", "5 0/1", "6 0/1 flags=1", "7 0/1"), read(reader));
@@ -93,9 +93,9 @@ class JournalBatchTest {
     void aKillInsideABatchLeavesNothingOfIt() throws IOException {
         final Path killed = root.resolve("killed");
         try (Journal journal = start()) {
-            rig.beginBatch(journal, 3, 10);
-            rig.inBatch(journal, 0, TOKEN, 1, payload(10));
-            rig.inBatch(journal, 0, TOKEN, 2, payload(10));
+            fixture.beginBatch(journal, 3, 10);
+            fixture.inBatch(journal, 0, TOKEN, 1, payload(10));
+            fixture.inBatch(journal, 0, TOKEN, 2, payload(10));
             JournalFloorTest.copy(path(), killed);
         }
         assertRecovers(killed, 2, false);
@@ -110,12 +110,12 @@ class JournalBatchTest {
         final long[] locators = new long[4];
         try (Journal journal = start()) {
             journal.sync();
-            rig.beginBatch(journal, 3, 2800);
+            fixture.beginBatch(journal, 3, 2800);
             for (int i = 0; i < 3; i++) {
-                rig.inBatch(journal, 0, TOKEN, i + 1, payload(2800));
+                fixture.inBatch(journal, 0, TOKEN, i + 1, payload(2800));
                 locators[i] = journal.appender().lastLocator();
             }
-            rig.write(journal, 0, TOKEN, 4, "later");
+            fixture.write(journal, 0, TOKEN, 4, "later");
             locators[3] = journal.appender().lastLocator();
             JournalFloorTest.copy(path(), image);
         }
@@ -140,7 +140,7 @@ class JournalBatchTest {
     void aTornBatchThatBeginsASegmentIsRemoved(final boolean isMember) throws IOException {
         final Path copy = root.resolve("copy");
         try (Journal journal = start()) {
-            rig.batch(journal, 0, TOKEN, 1, 16, payload(64 << 10));
+            fixture.batch(journal, 0, TOKEN, 1, 16, payload(64 << 10));
             assertEquals(2, journal.segment());
             JournalFloorTest.copy(path(), copy);
             overwrite(copy, journal.appender().lastLocator(), 0, new byte[PAGE_LENGTH]);
@@ -152,11 +152,11 @@ class JournalBatchTest {
     @CsvSource({"1048576, 1000", "1048576, 16", "1441792, 1000", "2097152, 1000"})
     void theLongestBatchFitsEverySegmentLengthAndStaysInOneSegment(final int segmentLength, final int count) {
         final byte[] payload = payload(WireLimits.BATCH_LENGTH_MAX / count);
-        try (Journal journal = Journal.open(new JournalConfig(path(), segmentLength, 0, 64 << 10), rig)) {
-            rig.raise(journal, 0, "orders", TOKEN);
+        try (Journal journal = Journal.open(new JournalConfig(path(), segmentLength, 0, 64 << 10), fixture)) {
+            fixture.raise(journal, 0, "orders", TOKEN);
             for (int i = 0; i < 3; i++) {
-                rig.batch(journal, 0, TOKEN, 1 + i * (count + 1L), count, payload);
-                rig.write(journal, 0, TOKEN, (i + 1) * (count + 1L), "plain");
+                fixture.batch(journal, 0, TOKEN, 1 + i * (count + 1L), count, payload);
+                fixture.write(journal, 0, TOKEN, (i + 1) * (count + 1L), "plain");
             }
             assertThrows(
                     IllegalArgumentException.class, () -> journal.appender().beginBatch(1001, 0, 0));
@@ -172,14 +172,14 @@ class JournalBatchTest {
     void damageToASyncedBatchIsRepairedFromItsFirstRecord() throws IOException {
         final long locator;
         try (Journal journal = start()) {
-            rig.batch(journal, 0, TOKEN, 1, 3, payload(10));
+            fixture.batch(journal, 0, TOKEN, 1, 3, payload(10));
             locator = journal.appender().lastLocator();
         }
         overwrite(path(), locator, 85, new byte[1]);
         final JournalRepair repair = new JournalRepair(path());
 
         assertEquals(3, JournalVerifier.verify(path()).violation().position());
-        assertThrows(JournalCorruptException.class, () -> JournalRig.open(path()));
+        assertThrows(JournalCorruptException.class, () -> JournalFixture.open(path()));
         final JournalRepair.Finding finding = repair.look();
         assertFalse(finding.isMendedByStart());
         assertEquals(3, finding.loss().positionFirst());
@@ -193,8 +193,8 @@ class JournalBatchTest {
     @Test
     void repairAndRewindRefuseToSplitABatch() {
         try (Journal journal = start()) {
-            rig.batch(journal, 0, TOKEN, 1, 3, payload(10));
-            rig.batch(journal, 0, TOKEN, 4, 3, payload(10));
+            fixture.batch(journal, 0, TOKEN, 1, 3, payload(10));
+            fixture.batch(journal, 0, TOKEN, 4, 3, payload(10));
         }
         assertEquals(
                 "cannot truncate inside an atomic batch: position=7; truncate from position=6 or position=9",
@@ -211,11 +211,11 @@ class JournalBatchTest {
     void historyAndBackupsStartAndEndBetweenBatches() {
         try (Journal journal = start()) {
             for (int i = 0; i < 3; i++) {
-                rig.batch(journal, 0, TOKEN, 1 + 16 * i, 16, payload(64 << 10));
+                fixture.batch(journal, 0, TOKEN, 1 + 16 * i, 16, payload(64 << 10));
             }
             // The end finder's poll of 4,096 records ends inside one of these.
             for (int i = 0; i < 5; i++) {
-                rig.batch(journal, 0, TOKEN, 49 + 1000 * i, 1000, payload(1));
+                fixture.batch(journal, 0, TOKEN, 49 + 1000 * i, 1000, payload(1));
             }
             assertEquals(5050, new JournalEndFinder(path()).find().position());
         }
@@ -226,17 +226,17 @@ class JournalBatchTest {
 
         assertEquals(19, new JournalRetention(path()).keepFrom(30).positionFirst());
         assertNull(JournalVerifier.verify(path()).violation());
-        JournalRig.open(path()).close();
+        JournalFixture.open(path()).close();
         assertNull(JournalVerifier.verify(path()).violation());
     }
 
     @Test
     void aMemberAppendsTheLeadersBatchAsOne() {
         try (Journal leader = start()) {
-            rig.batch(leader, 0, TOKEN, 1, 16, payload(64 << 10));
+            fixture.batch(leader, 0, TOKEN, 1, 16, payload(64 << 10));
         }
         final Path member = root.resolve("member");
-        try (Journal journal = JournalRig.open(member);
+        try (Journal journal = JournalFixture.open(member);
                 JournalReader log = Replay.of(path()).positions(2, 18).open()) {
             journal.tend(0);
             final JournalAppender appender = journal.appender();
@@ -259,10 +259,10 @@ class JournalBatchTest {
         try (JournalReader reader = JournalReader.open(directory)) {
             assertEquals(position, read(reader).size(), directory::toString);
         }
-        try (Journal journal = isMember ? Journal.resume(JournalRig.config(directory), rig) : rig.openTold(directory)) {
+        try (Journal journal = isMember ? Journal.resume(JournalFixture.config(directory), fixture) : fixture.openTold(directory)) {
             assertEquals(position, journal.recovered().position(), directory::toString);
-            assertEquals(position == 2 ? "0..0@0" : "0.." + (position - 2) + "@3", rig.offsets.get("orders"));
-            rig.batch(journal, 0, TOKEN, position - 1, 2, payload(10));
+            assertEquals(position == 2 ? "0..0@0" : "0.." + (position - 2) + "@3", fixture.offsets.get("orders"));
+            fixture.batch(journal, 0, TOKEN, position - 1, 2, payload(10));
         }
         final JournalReport report = JournalVerifier.verify(directory);
         assertNull(report.violation());
@@ -274,8 +274,8 @@ class JournalBatchTest {
     }
 
     private Journal start() {
-        final Journal journal = JournalRig.open(path());
-        rig.raise(journal, 0, "orders", TOKEN);
+        final Journal journal = JournalFixture.open(path());
+        fixture.raise(journal, 0, "orders", TOKEN);
         return journal;
     }
 

@@ -39,7 +39,7 @@ class JournalCeilingTest {
     /** A release without ceilings demands a floor unless the whole origin file matches this. */
     private static final Pattern EARLIER_ORIGIN = Pattern.compile("inode ([^\n]+)\n(?:identity ([0-9a-f]{16})\n)?");
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path temporary;
@@ -55,7 +55,7 @@ class JournalCeilingTest {
                 && FileSystemKind.below(SHARED_MEMORY).isMemory());
         memory = Files.createTempDirectory(SHARED_MEMORY, "ceiling-test");
         running = temporary.resolve("running");
-        journal = JournalRig.open(running);
+        journal = JournalFixture.open(running);
         file = journal.createCeiling(memory);
         file.store(CEILING);
         acknowledge(1);
@@ -84,7 +84,7 @@ class JournalCeilingTest {
     @Test
     void aStartOfACopyLeavesTheOriginalItsWitness() throws IOException {
         final Path witness = witness();
-        try (Journal copy = JournalRig.open(crashImage())) {
+        try (Journal copy = JournalFixture.open(crashImage())) {
             copy.createCeiling(memory);
         }
 
@@ -97,7 +97,7 @@ class JournalCeilingTest {
         kill();
         Files.delete(ceilingOf(running));
 
-        journal = JournalRig.open(running);
+        journal = JournalFixture.open(running);
         journal.createCeiling(memory);
 
         assertFalse(Files.exists(orphan));
@@ -108,7 +108,7 @@ class JournalCeilingTest {
     void anImportDeletesTheWitnessOnlyOnceTheSourceIsRetired() throws IOException {
         final Path witness = witness();
         kill();
-        final JournalConfig member = JournalRig.config(temporary.resolve("member"));
+        final JournalConfig member = JournalFixture.config(temporary.resolve("member"));
         final Consumer<JournalImport.Step> check =
                 step -> assertEquals(step != JournalImport.Step.INSTALLED, Files.exists(witness), step.name());
 
@@ -132,7 +132,7 @@ class JournalCeilingTest {
 
         assertEquals(CEILING + 1, floorAtStartOf(crashed));
         assertFalse(Files.exists(ceilingOf(crashed)));
-        try (Journal again = Journal.open(JournalRig.config(crashed), Floor.UNTOLD, rig)) {
+        try (Journal again = Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture)) {
             assertEquals(CEILING + 1, again.recovered().floor());
             assertEquals(journal.identity(), again.identity());
         }
@@ -216,13 +216,13 @@ class JournalCeilingTest {
         WriterOrigin.of(new JournalDirectory(crashed)).renew();
 
         final String refusal = assertThrows(
-                        FloorMissingException.class, () -> Journal.open(JournalRig.config(crashed), Floor.UNTOLD, rig))
+                        FloorMissingException.class, () -> Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture))
                 .getMessage();
         assertTrue(refusal.contains("token ceiling is damaged"), refusal);
         assertThrows(
                 FloorMissingException.class,
-                () -> JournalImport.run(crashed, JournalRig.config(temporary.resolve("member")), Floor.UNTOLD));
-        try (Journal repaired = Journal.open(JournalRig.config(crashed), new Floor(7), rig)) {
+                () -> JournalImport.run(crashed, JournalFixture.config(temporary.resolve("member")), Floor.UNTOLD));
+        try (Journal repaired = Journal.open(JournalFixture.config(crashed), new Floor(7), fixture)) {
             assertEquals(7, repaired.recovered().floor());
         }
     }
@@ -234,10 +234,10 @@ class JournalCeilingTest {
         if (isRebooted) {
             Files.delete(witness());
         }
-        final JournalConfig member = JournalRig.config(temporary.resolve("member"));
+        final JournalConfig member = JournalFixture.config(temporary.resolve("member"));
         JournalImport.run(crashed, member, Floor.NONE);
 
-        try (Journal imported = Journal.resume(member, rig)) {
+        try (Journal imported = Journal.resume(member, fixture)) {
             assertEquals(isRebooted ? CEILING + 1 : 0, imported.recovered().floor());
         }
     }
@@ -263,7 +263,7 @@ class JournalCeilingTest {
     @Test
     void aWitnessMustBeInMemory() {
         final Path other = temporary.resolve("other");
-        try (Journal second = JournalRig.open(other)) {
+        try (Journal second = JournalFixture.open(other)) {
             final IOException refusal = assertThrows(IOException.class, () -> second.createCeiling(Path.of("/proc")));
 
             assertTrue(refusal.getMessage().contains("not on a tmpfs"), refusal.getMessage());
@@ -276,7 +276,7 @@ class JournalCeilingTest {
         final Path witness;
         try (MemoryTempDirFactory factory = new MemoryTempDirFactory()) {
             final Path directory = factory.createTempDirectory(null, null);
-            try (Journal other = JournalRig.open(directory)) {
+            try (Journal other = JournalFixture.open(directory)) {
                 other.createCeiling(SHARED_MEMORY);
                 witness = StoredCeiling.read(new JournalDirectory(directory)).witness();
                 Files.delete(ceilingOf(directory));
@@ -306,7 +306,7 @@ class JournalCeilingTest {
     }
 
     private void acknowledge(final long token) {
-        rig.appendLogged(journal, 0, "orders", token);
+        fixture.appendLogged(journal, 0, "orders", token);
         file.witness(journal.fenceLog().appendedOffset());
     }
 
@@ -335,7 +335,7 @@ class JournalCeilingTest {
     }
 
     private long floorAtStartOf(final Path directory) {
-        try (Journal started = JournalRig.open(directory)) {
+        try (Journal started = JournalFixture.open(directory)) {
             return started.recovered().floor();
         }
     }

@@ -28,41 +28,41 @@ class JournalCheckpointTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @Test
     void aStartReplaysOnlyWhatStandsBehindTheCheckpoint() throws IOException {
         final Path running = temporary.resolve("running");
         final Path killed = temporary.resolve("killed");
-        try (Journal journal = rig.openTold(running)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
-            rig.raise(journal, 1, "stock", 12);
+        try (Journal journal = fixture.openTold(running)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
+            fixture.raise(journal, 1, "stock", 12);
             final long synced = journal.sync();
-            rig.write(journal, 0, 11, 2, "two");
+            fixture.write(journal, 0, 11, 2, "two");
 
             final Checkpoint checkpoint = JournalCheckpoint.write(running, 0);
 
             assertEquals(synced, checkpoint.position());
             assertEquals(checkpoint, JournalCheckpoint.write(running, 0), "nothing new");
             assertNull(JournalVerifier.verify(running).violation());
-            rig.write(journal, 0, 11, 3, "three");
+            fixture.write(journal, 0, 11, 3, "three");
             copy(running, killed);
         }
-        try (Journal journal = rig.openTold(killed)) {
+        try (Journal journal = fixture.openTold(killed)) {
             assertEquals(2, journal.recovered().records());
-            assertEquals(List.of("orders token=11 last=11/3 at 1/6", "stock token=12"), rig.told);
-            assertEquals(8, rig.write(journal, 0, 11, 4, "four"));
+            assertEquals(List.of("orders token=11 last=11/3 at 1/6", "stock token=12"), fixture.told);
+            assertEquals(8, fixture.write(journal, 0, 11, 4, "four"));
         }
         assertNull(JournalVerifier.verify(killed).violation());
     }
 
     @Test
     void theFenceLogDoesNotGrowForEver() throws IOException {
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             for (int token = 1; token <= TOKENS; token++) {
                 journal.tend(System.nanoTime());
-                rig.raise(journal, 0, "orders", token);
+                fixture.raise(journal, 0, "orders", token);
             }
             final JournalDirectory directory = new JournalDirectory(temporary);
             final int files = directory.fenceLogs().size();
@@ -71,23 +71,23 @@ class JournalCheckpointTest {
             JournalCheckpoint.write(temporary, 0);
             assertEquals(2, directory.fenceLogs().size(), "the one in use, and the next one");
             assertEquals(1, directory.checkpoints().size());
-            rig.raise(journal, 0, "orders", TOKENS + 1);
+            fixture.raise(journal, 0, "orders", TOKENS + 1);
         }
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             assertEquals(2, journal.generation());
-            assertEquals(List.of("orders token=" + (TOKENS + 1)), rig.told);
+            assertEquals(List.of("orders token=" + (TOKENS + 1)), fixture.told);
         }
     }
 
     @Test
     void aDamagedCheckpointIsMadeAnewFromTheJournal() throws IOException {
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
-            rig.raiseLogged(journal, 1, "stock", 12);
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
+            fixture.raiseLogged(journal, 1, "stock", 12);
         }
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.write(journal, 0, 11, 2, "two");
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.write(journal, 0, 11, 2, "two");
         }
         final List<String> told = List.of("orders token=11 last=11/2 at 2/6", "stock token=12");
         final int headerLength = 104;
@@ -97,43 +97,43 @@ class JournalCheckpointTest {
 
             final JournalRepair.Finding finding = new JournalRepair(temporary).look();
             assertTrue(finding.isMendedByStart() && finding.loss() == null, () -> "" + finding);
-            rig.openTold(temporary).close();
-            assertEquals(told, rig.told);
+            fixture.openTold(temporary).close();
+            assertEquals(told, fixture.told);
             assertNull(JournalVerifier.verify(temporary).violation());
         }
     }
 
     @Test
     void aDamagedCheckpointThatAloneMayKnowAFenceStopsTheStart() throws IOException {
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
         }
         new JournalRepair(temporary).cutAt(2);
         final JournalDirectory directory = new JournalDirectory(temporary);
         flip(directory.checkpoint(directory.checkpoints().get(0)), 60);
 
-        assertThrows(JournalCorruptException.class, () -> rig.openTold(temporary));
+        assertThrows(JournalCorruptException.class, () -> fixture.openTold(temporary));
         assertFalse(new JournalRepair(temporary).look().isMendedByStart());
     }
 
     @Test
     void aDamagedCheckpointIsNotMadeAnewFromADamagedJournal() throws IOException {
         final long locator;
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
             locator = journal.appender().lastLocator();
-            rig.write(journal, 0, 11, 2, "two");
+            fixture.write(journal, 0, 11, 2, "two");
         }
-        rig.openTold(temporary).close();
+        fixture.openTold(temporary).close();
         final JournalDirectory directory = new JournalDirectory(temporary);
         flip(directory.segmentFile(1, 1), (int) SegmentLocator.offset(locator) + 40);
-        rig.openTold(temporary).close();
+        fixture.openTold(temporary).close();
         assertEquals(3, JournalVerifier.verify(temporary).violation().position(), "a start does not need that record");
         flip(directory.checkpoint(directory.checkpoints().get(0)), 60);
 
-        assertThrows(JournalCorruptException.class, () -> rig.openTold(temporary));
+        assertThrows(JournalCorruptException.class, () -> fixture.openTold(temporary));
         final JournalRepair.Finding finding = new JournalRepair(temporary).look();
         assertFalse(finding.isMendedByStart());
         assertNull(finding.loss(), "no cut mends it");
@@ -147,28 +147,28 @@ class JournalCheckpointTest {
 
     @Test
     void aCheckpointBeyondTheJournalsEndIsRefusedByName() throws IOException {
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "orders", 11);
         }
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             assertEquals(2, journal.generation());
         }
         Files.delete(new JournalDirectory(temporary).segmentFile(1, 1));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(temporary));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(temporary));
         assertTrue(e.reason().startsWith("checkpoint is past the end of the journal"), e.reason());
     }
 
     @Test
     void whatWasReadBeforeAStartDoesNotReplaceTheCheckpointOfThatStart() {
         final JournalDirectory directory = new JournalDirectory(temporary);
-        rig.openTold(temporary).close();
+        fixture.openTold(temporary).close();
         try (FenceLogFiles past = FenceLogFiles.open(directory);
                 FenceLedger ledger = new FenceLedger(1)) {
-            rig.openTold(temporary).close();
+            fixture.openTold(temporary).close();
             final long newest = directory.checkpoints().get(0);
             assertThrows(UncheckedIOException.class, () -> past.replacement().put(newest, past.checkpoint(), ledger));
         }
-        try (Journal third = rig.openTold(temporary)) {
+        try (Journal third = fixture.openTold(temporary)) {
             assertEquals(3, third.generation());
         }
     }
@@ -176,13 +176,13 @@ class JournalCheckpointTest {
     @Test
     void whoWasHeldUpDoesNotReplaceANewerCheckpointByItsOwn() {
         final JournalDirectory directory = new JournalDirectory(temporary);
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "orders", 11);
             journal.sync();
             final Checkpoint older = JournalCheckpoint.write(temporary, 0);
             try (FenceLogFiles past = FenceLogFiles.open(directory);
                     FenceLedger ledger = new FenceLedger(1)) {
-                rig.write(journal, 0, 11, 1, "one");
+                fixture.write(journal, 0, 11, 1, "one");
                 journal.sync();
                 final Checkpoint newer = JournalCheckpoint.write(temporary, 0);
                 assertEquals(past.fileNumber(), directory.checkpoints().get(0), "both have the same number");

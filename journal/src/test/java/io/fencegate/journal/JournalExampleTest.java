@@ -24,17 +24,17 @@ class JournalExampleTest {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private int stepsLeft = 3;
 
     @Test
     void theExampleRuns() {
         final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        try (Journal journal = JournalRig.open(directory)) {
-            rig.raise(journal, 0, "stock", 1);
-            rig.raise(journal, 1, "orders", 2);
-            rig.write(journal, 0, 1, 1, "not asked for");
-            rig.write(journal, 1, 2, 1, "hello");
+        try (Journal journal = JournalFixture.open(directory)) {
+            fixture.raise(journal, 0, "stock", 1);
+            fixture.raise(journal, 1, "orders", 2);
+            fixture.write(journal, 0, 1, 1, "not asked for");
+            fixture.write(journal, 1, 2, 1, "hello");
             final JournalMark mark = follow(new PrintStream(printed, true, StandardCharsets.UTF_8));
             assertEquals(journal.appender().position(), mark.position());
         }

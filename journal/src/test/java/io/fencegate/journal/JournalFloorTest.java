@@ -27,10 +27,10 @@ class JournalFloorTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     private Journal open(final Path directory, final Floor floor) {
-        return Journal.open(JournalRig.config(directory), floor, rig);
+        return Journal.open(JournalFixture.config(directory), floor, fixture);
     }
 
     private String refusal(final Path directory) {
@@ -157,7 +157,7 @@ class JournalFloorTest {
         open(directory, Floor.NONE).close();
         copyOver(directory, backup);
         try (Journal journal = open(directory, Floor.UNTOLD)) {
-            rig.raise(journal, 0, "orders", 11);
+            fixture.raise(journal, 0, "orders", 11);
         }
         final Object inode = Files.getAttribute(directory.resolve("writer.lock"), "unix:ino");
 
@@ -175,7 +175,7 @@ class JournalFloorTest {
         try (Journal journal = open(temporary, Floor.NONE)) {
             journal.tend(0);
             final byte[] backup = Files.readAllBytes(directory.writerOrigin());
-            rig.raise(journal, 0, "orders", 11);
+            fixture.raise(journal, 0, "orders", 11);
 
             journal.tend(TimeUnit.SECONDS.toNanos(59));
             Files.write(directory.writerOrigin(), backup);

@@ -46,12 +46,12 @@ class JournalFollowTest {
     /** Writes in several generations of several segments each. */
     private Thread startWriter() {
         final Thread line = new Thread(() -> {
-            final JournalRig rig = new JournalRig();
+            final JournalFixture fixture = new JournalFixture();
             for (long token = 1; token <= GENERATIONS; token++) {
-                try (Journal journal = JournalRig.open(directory)) {
-                    rig.raise(journal, 0, "orders", token);
+                try (Journal journal = JournalFixture.open(directory)) {
+                    fixture.raise(journal, 0, "orders", token);
                     for (int sequence = 1; sequence <= WRITES; sequence++) {
-                        positionAppended.set(rig.write(journal, 0, token, sequence, PAYLOAD));
+                        positionAppended.set(fixture.write(journal, 0, token, sequence, PAYLOAD));
                     }
                 }
             }
@@ -69,14 +69,14 @@ class JournalFollowTest {
 
     @Test
     void aStartIsFollowedAndIsNoneThatTheFenceLogForgot() {
-        JournalRig.open(directory).close();
+        JournalFixture.open(directory).close();
         final CachedNanoClock clock = new CachedNanoClock();
         try (JournalReader reader = Replay.of(directory).open(clock)) {
             while (clock.nanoTime() < WAITED_NS) {
                 clock.update(clock.nanoTime() + WAITED_NS / 25);
                 reader.poll(record -> {}, POLL_LIMIT);
             }
-            JournalRig.open(directory).close();
+            JournalFixture.open(directory).close();
             clock.update(2 * WAITED_NS);
             assertEquals(1, reader.poll(record -> {}, POLL_LIMIT), "one look finds the next generation");
             assertEquals(1, reader.generationHighest(), "its fence log is of the first generation");
@@ -112,11 +112,11 @@ class JournalFollowTest {
 
     @Test
     void aSegmentIsFoundUnderTheNameOfOneThatCouldNotBePrepared(@TempDir final Path copies) throws IOException {
-        final JournalRig rig = new JournalRig();
-        try (Journal journal = JournalRig.open(directory)) {
-            rig.raise(journal, 0, "orders", 1);
+        final JournalFixture fixture = new JournalFixture();
+        try (Journal journal = JournalFixture.open(directory)) {
+            fixture.raise(journal, 0, "orders", 1);
             for (int sequence = 1; journal.segment() == 1; sequence++) {
-                positionAppended.set(rig.write(journal, 0, 1, sequence, PAYLOAD));
+                positionAppended.set(fixture.write(journal, 0, 1, sequence, PAYLOAD));
             }
         }
         final Path copy = copies.resolve("copy");
@@ -171,12 +171,12 @@ class JournalFollowTest {
 
     @Test
     void aTornCopyIsToldAsOne(@TempDir final Path copies) throws IOException {
-        final JournalRig rig = new JournalRig();
+        final JournalFixture fixture = new JournalFixture();
         final Path copy = copies.resolve("copy");
-        try (Journal journal = JournalRig.open(directory)) {
-            rig.raise(journal, 0, "orders", 1);
+        try (Journal journal = JournalFixture.open(directory)) {
+            fixture.raise(journal, 0, "orders", 1);
             copy(directory, copy);
-            rig.write(journal, 0, 1, 1, PAYLOAD);
+            fixture.write(journal, 0, 1, 1, PAYLOAD);
             journal.sync();
             // The fence log was copied last: it knows of a record that the copy does not have.
             final Path fenceLog = new JournalDirectory(directory).fenceLog(1);
@@ -198,12 +198,12 @@ class JournalFollowTest {
 
     @Test
     void readingMakesNoGarbage() {
-        final JournalRig rig = new JournalRig();
+        final JournalFixture fixture = new JournalFixture();
         final JournalConfig oneSegment = new JournalConfig(directory, 16 << 20, 0, 64 << 10);
-        try (Journal journal = Journal.open(oneSegment, rig)) {
-            rig.raise(journal, 0, "orders", 1);
+        try (Journal journal = Journal.open(oneSegment, fixture)) {
+            fixture.raise(journal, 0, "orders", 1);
             for (int sequence = 1; sequence <= 8 * WRITES; sequence++) {
-                rig.write(journal, 0, 1, sequence, "small");
+                fixture.write(journal, 0, 1, sequence, "small");
             }
             final RecordHandler none = record -> {};
             final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

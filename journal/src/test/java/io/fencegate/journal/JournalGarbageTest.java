@@ -50,7 +50,7 @@ class JournalGarbageTest {
     @Test
     void appendsAndReadsMakeNoGarbage() throws InterruptedException {
         final JournalConfig config = new JournalConfig(directory, SEGMENT_LENGTH, 0, 1 << 20);
-        try (Journal journal = Journal.open(config, new JournalRig());
+        try (Journal journal = Journal.open(config, new JournalFixture());
                 StoredRecords stored = journal.openStored();
                 AgentRunner tending =
                         new AgentRunner(new SleepingMillisIdleStrategy(1), failures::add, null, new Tending(journal))) {
@@ -68,7 +68,7 @@ class JournalGarbageTest {
                 polled = reader.poll(this::keepLocator, OPERATIONS);
             } while (polled > 0);
         }
-        try (Journal journal = Journal.open(config, new JournalRig());
+        try (Journal journal = Journal.open(config, new JournalFixture());
                 StoredRecords stored = journal.openStored()) {
             assertEquals(2, journal.generation());
             assertNoGarbage("reads in an older generation", () -> read(journal, stored, 1));
@@ -86,7 +86,7 @@ class JournalGarbageTest {
     @Test
     void raisingFencesMakesNoGarbage() {
         final JournalConfig config = new JournalConfig(directory, 32 << 20, 0, 16 << 20);
-        try (Journal journal = Journal.open(config, new JournalRig())) {
+        try (Journal journal = Journal.open(config, new JournalFixture())) {
             assertNoGarbage("raised fences", () -> {
                 for (int token = 1; token <= FENCES; token++) {
                     raise(journal, token);

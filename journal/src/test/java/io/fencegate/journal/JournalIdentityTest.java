@@ -1,6 +1,6 @@
 package io.fencegate.journal;
 
-import static io.fencegate.journal.JournalRig.utf8;
+import static io.fencegate.journal.JournalFixture.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +24,7 @@ class JournalIdentityTest {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     private List<String> fencesAndRefusals() {
         final List<String> records = new ArrayList<>();
@@ -46,14 +46,14 @@ class JournalIdentityTest {
         assertEquals(SCHEMA_1_RECORDS, fencesAndRefusals());
         final JournalHash hash = JournalHash.of(directory, 1, 26, false);
 
-        try (Journal journal = Journal.open(JournalRig.config(directory), Floor.NONE, rig)) {
-            assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), rig.told);
-            rig.raise(journal, 1, "stock", 15, "host-b:2", "bob");
+        try (Journal journal = Journal.open(JournalFixture.config(directory), Floor.NONE, fixture)) {
+            assertEquals(List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12"), fixture.told);
+            fixture.raise(journal, 1, "stock", 15, "host-b:2", "bob");
             journal.appender()
                     .appendRefused(
                             new Refusal().request(21, 12, 1, 77).resource(1, 15).identity(utf8("host-a:1"), utf8("")));
             for (int sequence = 1; sequence <= 18; sequence++) {
-                rig.writeBytes(journal, 1, 15, sequence, new byte[60_000]);
+                fixture.writeBytes(journal, 1, 15, sequence, new byte[60_000]);
             }
             journal.sync();
             JournalCheckpoint.write(directory, 0);
@@ -67,9 +67,9 @@ class JournalIdentityTest {
         assertEquals(23, new JournalRetention(directory).keepFrom(23).positionFirst());
         assertEquals(mixed.subList(2, 7), fencesAndRefusals());
         assertNull(JournalVerifier.verify(directory).violation());
-        rig.openTold(directory).close();
+        fixture.openTold(directory).close();
         assertEquals(
-                List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=15 last=15/18 at 3/47"), rig.told);
+                List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=15 last=15/18 at 3/47"), fixture.told);
     }
 
     @Test
@@ -84,23 +84,23 @@ class JournalIdentityTest {
         final List<String> fences = List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12");
         assertEquals(records, fencesAndRefusals());
 
-        rig.openTold(directory).close();
-        assertEquals(fences, rig.told);
+        fixture.openTold(directory).close();
+        assertEquals(fences, fixture.told);
         JournalCheckpoint.write(directory, 0);
-        rig.openTold(directory).close();
+        fixture.openTold(directory).close();
 
-        assertEquals(fences, rig.told);
+        assertEquals(fences, fixture.told);
         assertEquals(records, fencesAndRefusals());
         assertNull(JournalVerifier.verify(directory).violation());
     }
 
     @Test
     void aFenceRestoredFromTheFenceLogHasNoIdentity() {
-        try (Journal journal = JournalRig.open(directory)) {
-            rig.raise(journal, 0, "orders", 11, "host-a:1", "alice");
-            rig.raiseLogged(journal, 0, "orders", 12);
+        try (Journal journal = JournalFixture.open(directory)) {
+            fixture.raise(journal, 0, "orders", 11, "host-a:1", "alice");
+            fixture.raiseLogged(journal, 0, "orders", 12);
         }
-        JournalRig.open(directory).close();
+        JournalFixture.open(directory).close();
         assertEquals(List.of("2 orders|host-a:1|alice", "4 orders||"), fencesAndRefusals());
     }
 
@@ -112,7 +112,7 @@ class JournalIdentityTest {
         final RaisedFence fence = new RaisedFence();
         long token = 0;
         // Without tend() there is no next segment, so this one fills up.
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             final JournalAppender appender = journal.appender();
             while (appender.hasRoom(128)) {
                 appender.appendRefused(refusal);

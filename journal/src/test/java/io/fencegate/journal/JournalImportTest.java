@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An import never leaves two journals that can serve, and never loses the one. */
 class JournalImportTest {
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path root;
@@ -38,17 +38,17 @@ class JournalImportTest {
     void createSource() {
         source = root.resolve("source");
         target = root.resolve("node0/journal");
-        try (Journal journal = JournalRig.open(source)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.write(journal, 0, 7, 1, "first");
+        try (Journal journal = JournalFixture.open(source)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.write(journal, 0, 7, 1, "first");
             firstWrite = journal.appender().lastLocator();
-            rig.write(journal, 0, 7, 2, "second");
+            fixture.write(journal, 0, 7, 2, "second");
         }
     }
 
     @Test
     void aTailersHoleIsNotCopied() throws IOException {
-        JournalRig.open(source).close();
+        JournalFixture.open(source).close();
         final Path segment = new JournalDirectory(source).segmentFile(1, 1);
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
             file.setLength(80 << 20);
@@ -70,9 +70,9 @@ class JournalImportTest {
         assertFalse(JournalImport.isUnfinished(target));
         assertEquals(JournalRole.IMPORTED, JournalRole.of(target));
         assertEquals(LogicalHash.of(source, 1, 4), LogicalHash.of(target, 1, 4));
-        assertThrows(JournalForeignException.class, () -> JournalRig.open(source));
-        try (Journal journal = Journal.resume(JournalRig.config(target), rig)) {
-            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), rig.told);
+        assertThrows(JournalForeignException.class, () -> JournalFixture.open(source));
+        try (Journal journal = Journal.resume(JournalFixture.config(target), fixture)) {
+            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), fixture.told);
             assertEquals(report.journalId(), journal.identity());
         }
     }
@@ -80,7 +80,7 @@ class JournalImportTest {
     @Test
     void thePartitionFloorAndHistorySurviveImportsBackupAndRestore() throws IOException {
         Files.writeString(source.resolve("partition"), "1/2\n");
-        Journal.open(JournalRig.config(source), new Floor(50), rig).close();
+        Journal.open(JournalFixture.config(source), new Floor(50), fixture).close();
         JournalCheckpoint.write(source, 0);
         final long positionFirst =
                 new JournalRetention(source).keepFrom(Long.MAX_VALUE).positionFirst();
@@ -90,21 +90,21 @@ class JournalImportTest {
         assertEquals("1/2\n", Files.readString(target.resolveSibling("partition")));
 
         final Path survivor = root.resolve("survivor/journal");
-        JournalImport.run(target, JournalRig.config(survivor), Floor.NONE);
+        JournalImport.run(target, JournalFixture.config(survivor), Floor.NONE);
         JournalBackup.run(survivor.resolve("."), root.resolve("backups"), step -> {});
         final Path restored = root.resolve("restored/journal");
-        JournalRestore.prepare(root.resolve("backups"), JournalRig.config(restored))
+        JournalRestore.prepare(root.resolve("backups"), JournalFixture.config(restored))
                 .run(new Floor(8), step -> {});
         final Path last = root.resolve("last/journal");
 
         assertEquals(
                 positionFirst,
-                JournalImport.run(restored, JournalRig.config(last), Floor.UNTOLD)
+                JournalImport.run(restored, JournalFixture.config(last), Floor.UNTOLD)
                         .positionFirst());
         assertEquals("1/2\n", Files.readString(last.resolveSibling("partition")));
-        try (Journal journal = Journal.resume(JournalRig.config(last), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(last), fixture)) {
             assertEquals(50, journal.recovered().floor());
-            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), rig.told);
+            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), fixture.told);
         }
     }
 
@@ -120,8 +120,8 @@ class JournalImportTest {
     @Test
     void aStagedCopyIsVoidOnceTheSourceWasImportedElsewhere() {
         crashAt(Step.STAGED);
-        try (Journal journal = JournalRig.open(source)) {
-            rig.write(journal, 0, 7, 3, "later");
+        try (Journal journal = JournalFixture.open(source)) {
+            fixture.write(journal, 0, 7, 3, "later");
         }
         assertEquals(3, importInto(root.resolve("other/journal"), Floor.UNTOLD).writesAccepted());
         assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
@@ -130,9 +130,9 @@ class JournalImportTest {
 
     @Test
     void refusalsLeaveTheSourceInService() throws IOException {
-        try (Journal running = JournalRig.open(source)) {
+        try (Journal running = JournalFixture.open(source)) {
             assertThrows(JournalInUseException.class, () -> importInto(target, Floor.UNTOLD));
-            rig.write(running, 0, 7, 3, "still running");
+            fixture.write(running, 0, 7, 3, "still running");
         }
         final JournalConfig full = new JournalConfig(target, 1 << 20, 1L << 60, 64 << 10);
         assertThrows(UncheckedIOException.class, () -> JournalImport.run(source, full, Floor.UNTOLD));
@@ -140,8 +140,8 @@ class JournalImportTest {
         Files.createDirectories(target);
         assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
 
-        rig.openTold(source).close();
-        assertEquals(List.of("orders token=7 last=7/3 at 2/6"), rig.told);
+        fixture.openTold(source).close();
+        assertEquals(List.of("orders token=7 last=7/3 at 2/6"), fixture.told);
     }
 
     @Test
@@ -163,19 +163,19 @@ class JournalImportTest {
         JournalRole.memberOf(1).store(source);
         assertThrows(FloorMissingException.class, () -> importInto(target, Floor.UNTOLD));
         importInto(target, new Floor(99));
-        try (Journal journal = Journal.resume(JournalRig.config(target), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(target), fixture)) {
             assertEquals(99, journal.recovered().floor());
             assertNotEquals(journal.journalId(), journal.identity());
         }
     }
 
     private JournalReport importInto(final Path journal, final Floor floor) {
-        return JournalImport.run(source, JournalRig.config(journal), floor);
+        return JournalImport.run(source, JournalFixture.config(journal), floor);
     }
 
     /** An Error skips the clean-up, as a crash does. */
     private void crashAt(final Step last) {
-        final JournalImport crashing = new JournalImport(source, JournalRig.config(target), step -> {
+        final JournalImport crashing = new JournalImport(source, JournalFixture.config(target), step -> {
             if (step == last) {
                 throw new InternalError("crash");
             }

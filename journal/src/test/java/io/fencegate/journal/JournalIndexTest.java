@@ -1,6 +1,6 @@
 package io.fencegate.journal;
 
-import static io.fencegate.journal.JournalRig.utf8;
+import static io.fencegate.journal.JournalFixture.utf8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -60,7 +60,7 @@ class JournalIndexTest implements IndexListener {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final RecordView record = new RecordView();
     private final Map<String, Resource> resources = new TreeMap<>();
     private final List<Resource> byHandle = new ArrayList<>();
@@ -71,7 +71,7 @@ class JournalIndexTest implements IndexListener {
 
     @BeforeEach
     void open() {
-        journal = JournalRig.open(directory);
+        journal = JournalFixture.open(directory);
         index = new JournalIndex(journal, directory, freeFloorBytes, this);
     }
 
@@ -203,7 +203,7 @@ class JournalIndexTest implements IndexListener {
             resource.positionKept = resource.positionKept == 0 ? position : resource.positionKept;
         } else if (kind == 2) {
             final long last =
-                    rig.batch(journal, resource.handle, resource.token, resource.sequence + 1, 3, new byte[7]);
+                    fixture.batch(journal, resource.handle, resource.token, resource.sequence + 1, 3, new byte[7]);
             for (long position = last - 2; position <= last; position++) {
                 note(resource, position, 7);
             }
@@ -232,19 +232,19 @@ class JournalIndexTest implements IndexListener {
         }
         resource.token = ++tokenLast;
         resource.sequence = 0;
-        rig.raise(journal, resource.handle, name, resource.token);
+        fixture.raise(journal, resource.handle, name, resource.token);
         return resource;
     }
 
     private void write(final Resource resource, final int length) {
         final long sequence = resource.sequence + 1;
-        note(resource, rig.writeBytes(journal, resource.handle, resource.token, sequence, new byte[length]), length);
+        note(resource, fixture.writeBytes(journal, resource.handle, resource.token, sequence, new byte[length]), length);
     }
 
     private void delete(final Resource resource) {
         // This makes room for the deletion.
         write(resource, 0);
-        rig.delete(journal, resource.handle, resource.token, resource.sequence + 1);
+        fixture.delete(journal, resource.handle, resource.token, resource.sequence + 1);
         note(resource, journal.position(), 0);
         resource.log.clear();
         resource.isTrimmedSinceDeletion = false;

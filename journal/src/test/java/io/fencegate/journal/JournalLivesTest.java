@@ -27,7 +27,7 @@ class JournalLivesTest {
     void everyLifeKeepsWhatItPromised() throws Exception {
         final Set<String> happened = new TreeSet<>();
         for (long seed = FROM; seed < FROM + COUNT; seed++) {
-            try (JournalLife life = new JournalLife(seed, temporary.resolve("life-" + seed))) {
+            try (RandomJournalRun life = new RandomJournalRun(seed, temporary.resolve("life-" + seed))) {
                 happened.addAll(life.live());
             }
         }

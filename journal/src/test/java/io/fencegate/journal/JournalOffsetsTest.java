@@ -37,41 +37,41 @@ class JournalOffsetsTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final String ORDERS = "orders/\u00e9";
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path path;
 
     @Test
     void offsetsCountAcrossHoldersAndRestartAfterADeletion() {
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.batch(journal, 0, 7, 1, 2, new byte[1]);
-            rig.raise(journal, 0, "orders", 8);
-            rig.write(journal, 0, 8, 1, "third");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.batch(journal, 0, 7, 1, 2, new byte[1]);
+            fixture.raise(journal, 0, "orders", 8);
+            fixture.write(journal, 0, 8, 1, "third");
         }
         assertOffsets("0..3@3");
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             journal.appender().appendTrimmed(0, 8, 2);
             journal.appender().appendTrimmed(0, 8, 1);
         }
         assertOffsets("2..3@3 kept");
         final long position;
-        try (Journal journal = JournalRig.open(path)) {
-            rig.delete(journal, 0, 8, 2);
-            position = rig.write(journal, 0, 8, 3, "first again");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.delete(journal, 0, 8, 2);
+            position = fixture.write(journal, 0, 8, 3, "first again");
         }
         assertOffsets("0..1@" + position + " kept");
         assertEquals(List.of(0L, 1L, 2L, -1L, 0L), offsetsRead(path, "orders"));
 
-        try (Journal journal = JournalRig.open(path)) {
-            rig.delete(journal, 0, 8, 4);
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.delete(journal, 0, 8, 4);
         }
         assertOffsets("0..0@0 kept");
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             journal.appender().appendFenceReclaimed(0, 8);
             journal.fenceLog().appendReclaim(0, 8);
-            rig.raise(journal, 0, "orders", 9);
+            fixture.raise(journal, 0, "orders", 9);
         }
         assertOffsets("0..0@0");
     }
@@ -79,9 +79,9 @@ class JournalOffsetsTest {
     /** Recovers twice: from the records, and then from the checkpoint that the first start wrote. */
     private void assertOffsets(final String expected) {
         for (int start = 0; start < 2; start++) {
-            rig.openTold(path).close();
-            assertEquals(Map.of("orders", expected), rig.offsets);
-            assertTrue(rig.isNumbered);
+            fixture.openTold(path).close();
+            assertEquals(Map.of("orders", expected), fixture.offsets);
+            assertTrue(fixture.isNumbered);
         }
         assertNull(JournalVerifier.verify(path).violation());
     }
@@ -89,20 +89,20 @@ class JournalOffsetsTest {
     @ParameterizedTest
     @CsvSource({"7, 2, S7 is violated", "7, -1, S7 is violated", "6, 1, S3 is violated"})
     void anImpossibleTrimIsAViolation(final long token, final long offsetBefore, final String reason) {
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.write(journal, 0, 7, 1, "only");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.write(journal, 0, 7, 1, "only");
             journal.appender().appendTrimmed(0, token, offsetBefore);
         }
         assertTrue(JournalVerifier.verify(path).violation().reason().startsWith(reason));
-        assertThrows(JournalCorruptException.class, () -> JournalRig.open(path));
+        assertThrows(JournalCorruptException.class, () -> JournalFixture.open(path));
     }
 
     @Test
     void anAuditFindsACheckpointWithOtherOffsetsThanTheRecords() {
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.write(journal, 0, 7, 1, "only");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.write(journal, 0, 7, 1, "only");
         }
         JournalCheckpoint.write(path, 0);
         try (FenceLogFiles files = FenceLogFiles.open(new JournalDirectory(path));
@@ -122,9 +122,9 @@ class JournalOffsetsTest {
         assertNull(JournalVerifier.verify(path).violation());
 
         for (int start = 0; start < 2; start++) {
-            rig.openTold(path).close();
-            assertEquals(Map.of(ORDERS, "0..19@3", "stock", "0..0@0"), rig.offsets);
-            assertEquals(start > 0, rig.isNumbered);
+            fixture.openTold(path).close();
+            assertEquals(Map.of(ORDERS, "0..19@3", "stock", "0..0@0"), fixture.offsets);
+            assertEquals(start > 0, fixture.isNumbered);
             assertNull(JournalVerifier.verify(path).violation());
         }
     }
@@ -139,8 +139,8 @@ class JournalOffsetsTest {
             case "rewind" -> JournalRewind.to(path, 24);
             default -> assertTrue(new JournalRetention(path).keepFrom(22).positionFirst() > 1);
         }
-        rig.openTold(path).close();
-        assertEquals("0..19@3", rig.offsets.get(ORDERS));
+        fixture.openTold(path).close();
+        assertEquals("0..19@3", fixture.offsets.get(ORDERS));
         assertNull(JournalVerifier.verify(path).violation());
     }
 
@@ -164,8 +164,8 @@ class JournalOffsetsTest {
             assertFalse(files.isOutdated());
         }
         assertNull(JournalVerifier.verify(path).violation());
-        rig.openTold(path).close();
-        assertEquals("0..19@3", rig.offsets.get(ORDERS));
+        fixture.openTold(path).close();
+        assertEquals("0..19@3", fixture.offsets.get(ORDERS));
     }
 
     @ParameterizedTest
@@ -180,10 +180,10 @@ class JournalOffsetsTest {
             bytes[bytes.length / 2] ^= 1;
             Files.write(segment, bytes);
         }
-        rig.openTold(path).close();
+        fixture.openTold(path).close();
 
         // The checkpoint's last record of that resource has the position 20 and the sequence 18.
-        assertEquals(Map.of(ORDERS, "17..19@20", "stock", "0..0@0"), rig.offsets);
+        assertEquals(Map.of(ORDERS, "17..19@20", "stock", "0..0@0"), fixture.offsets);
         assertFalse(JournalVerifier.verify(path).isIntact());
     }
 
@@ -194,11 +194,11 @@ class JournalOffsetsTest {
         final Path moved = Files.move(segment, path.resolve("moved"));
         // Like a lack of permission or of file descriptors, but also for root.
         Files.createSymbolicLink(segment, segment);
-        assertThrows(UncheckedIOException.class, () -> JournalRig.open(path).close());
+        assertThrows(UncheckedIOException.class, () -> JournalFixture.open(path).close());
 
         Files.move(moved, segment, StandardCopyOption.REPLACE_EXISTING);
-        rig.openTold(path).close();
-        assertEquals("0..19@3", rig.offsets.get(ORDERS));
+        fixture.openTold(path).close();
+        assertEquals("0..19@3", fixture.offsets.get(ORDERS));
     }
 
     @Test
@@ -206,12 +206,12 @@ class JournalOffsetsTest {
         restoreGolden(3);
         final Path segment = new JournalDirectory(path).segmentFile(1, 1);
         final Path moved = Files.move(segment, path.resolve("moved"));
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             journal.appender().appendTrimmed(0, 13, 0);
-            rig.write(journal, 0, 13, 2, "kept");
-            rig.write(journal, 0, 13, 3, "last");
+            fixture.write(journal, 0, 13, 2, "kept");
+            fixture.write(journal, 0, 13, 3, "last");
         }
-        JournalRig.open(path).close();
+        JournalFixture.open(path).close();
         JournalCheckpoint.write(path, 0);
         Files.move(moved, segment);
 
@@ -223,15 +223,15 @@ class JournalOffsetsTest {
 
     @Test
     void aReaderCountsFromZeroAfterAReclaimWhoseDeletionWasLost() {
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
-            rig.write(journal, 0, 7, 1, "deleted");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
+            fixture.write(journal, 0, 7, 1, "deleted");
             journal.fenceLog().appendReclaim(0, 7);
             journal.fenceLog().sync();
         }
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "stock", 8);
-            rig.write(journal, 0, 8, 1, "first");
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "stock", 8);
+            fixture.write(journal, 0, 8, 1, "first");
         }
         assertEquals(List.of(0L), offsetsRead(path, "stock"));
     }
@@ -240,21 +240,21 @@ class JournalOffsetsTest {
     void aMemberAdoptsTheLeadersOffsetsAndIsNumberedByTheLastAssignment() throws IOException {
         restoreGolden(3);
         assign(0, 13, 1, 5, 27);
-        assertFalse(rig.isNumbered);
+        assertFalse(fixture.isNumbered);
         assign(-1, 0, 0, 0, 0);
-        assertEquals("1..5@27", rig.offsets.get(ORDERS));
-        assertFalse(rig.isNumbered);
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
-            assertTrue(rig.isNumbered);
-            rig.write(journal, 0, 13, 2, "next");
+        assertEquals("1..5@27", fixture.offsets.get(ORDERS));
+        assertFalse(fixture.isNumbered);
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture)) {
+            assertTrue(fixture.isNumbered);
+            fixture.write(journal, 0, 13, 2, "next");
         }
         assertEquals(5, offsetsRead(path, ORDERS).get(19));
         assertNull(JournalVerifier.verify(path).violation());
 
         JournalRewind.to(path, 26);
         assign(-1, 0, 0, 0, 0);
-        assertEquals("0..19@3", rig.offsets.get(ORDERS));
-        assertFalse(rig.isNumbered);
+        assertEquals("0..19@3", fixture.offsets.get(ORDERS));
+        assertFalse(fixture.isNumbered);
         assign(0, 13, 1, 5, 28);
         assertTrue(JournalVerifier.verify(path).violation().reason().contains("final offsets are assigned again"));
     }
@@ -264,7 +264,7 @@ class JournalOffsetsTest {
             final int handle, final long token, final long trimmed, final long next, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(JournalLimits.FENCE_LENGTH_MAX));
         final RecordView record = new RecordView();
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture)) {
             final int length = new RecordEncoder()
                     .wrap(buffer, 0)
                     .head(journal.position() + 1, 0, 0, 0)
@@ -308,11 +308,11 @@ class JournalOffsetsTest {
     private void assertUpgrades(final Path journal, final boolean isMember, final String expected) {
         assertNull(JournalVerifier.verify(journal).violation());
         for (int start = 0; start < 2; start++) {
-            (isMember ? Journal.resume(JournalRig.config(journal), rig) : rig.openTold(journal)).close();
-            final Map<String, String> written = new TreeMap<>(rig.offsets);
+            (isMember ? Journal.resume(JournalFixture.config(journal), fixture) : fixture.openTold(journal)).close();
+            final Map<String, String> written = new TreeMap<>(fixture.offsets);
             written.values().removeIf("0..0@0"::equals);
             assertEquals(expected, written.toString());
-            assertEquals(start > 0 && !isMember, rig.isNumbered);
+            assertEquals(start > 0 && !isMember, fixture.isNumbered);
             assertNull(JournalVerifier.verify(journal).violation());
         }
     }

@@ -92,7 +92,7 @@ class JournalProcessTest {
                 fences.add(resource.token());
             }
         };
-        try (Journal journal = Journal.open(JournalRig.config(directory), fenceKeeper)) {
+        try (Journal journal = Journal.open(JournalFixture.config(directory), fenceKeeper)) {
             // A kill may hit a record whose bytes stand there and that cannot be read yet: nobody was told of that one.
             final Cut cut = journal.recovered().cut();
             assertTrue(cut == null || cut.salvaged() <= 1 && !records.containsKey(cut.position()), () -> "cut=" + cut);
@@ -114,7 +114,7 @@ class JournalProcessTest {
     }
 
     private static String describe(final RecordView record) {
-        return record.token() + " " + record.sequence() + " " + JournalRig.text(record.bytes());
+        return record.token() + " " + record.sequence() + " " + JournalFixture.text(record.bytes());
     }
 
     @Test
@@ -123,13 +123,13 @@ class JournalProcessTest {
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.US_ASCII))) {
             assertEquals("generation 1", out.readLine());
-            final JournalInUseException e = assertThrows(JournalInUseException.class, () -> JournalRig.open(directory));
+            final JournalInUseException e = assertThrows(JournalInUseException.class, () -> JournalFixture.open(directory));
             assertTrue(e.getMessage().contains("writer=pid " + child.pid()), e.getMessage());
             assertTrue(JournalVerifier.verify(directory).isIntact());
             assertTrue(child.isAlive());
             child.destroyForcibly();
             assertTrue(child.waitFor(30, TimeUnit.SECONDS));
-            try (Journal journal = JournalRig.open(directory)) {
+            try (Journal journal = JournalFixture.open(directory)) {
                 assertEquals(2, journal.generation());
             }
         } finally {
@@ -150,7 +150,7 @@ class JournalProcessTest {
                     new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.US_ASCII))) {
                 assertEquals("generation " + generation, out.readLine());
                 final JournalInUseException e =
-                        assertThrows(JournalInUseException.class, () -> JournalRig.open(directory));
+                        assertThrows(JournalInUseException.class, () -> JournalFixture.open(directory));
                 assertTrue(e.getMessage().contains("writer=pid 1"), e.getMessage());
             } finally {
                 final List<ProcessHandle> writer = child.descendants().toList();
@@ -164,7 +164,7 @@ class JournalProcessTest {
 
     @Test
     void aStartUnderWayIsNotTakenForDamage() throws Exception {
-        JournalRig.open(directory).close();
+        JournalFixture.open(directory).close();
         final Process child = ChildJournal.start(directory, "start slowly");
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.US_ASCII))) {
@@ -189,9 +189,9 @@ class JournalProcessTest {
 
     @Test
     void aSecondWriterInTheSameProcessIsRefusedAndTakesNothingAway() throws Exception {
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             assertEquals(1, journal.generation());
-            assertThrows(JournalInUseException.class, () -> JournalRig.open(directory));
+            assertThrows(JournalInUseException.class, () -> JournalFixture.open(directory));
             final Process child = ChildJournal.start(directory, "hold");
             try {
                 assertTrue(child.waitFor(60, TimeUnit.SECONDS));
@@ -200,7 +200,7 @@ class JournalProcessTest {
                 child.destroyForcibly();
             }
         }
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             assertEquals(2, journal.generation());
         }
     }

@@ -32,7 +32,7 @@ class JournalRepairTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private Path journal;
     private JournalRepair repair;
 
@@ -41,12 +41,12 @@ class JournalRepairTest {
     void write() {
         journal = temporary.resolve("journal");
         repair = new JournalRepair(journal);
-        try (Journal first = rig.openTold(journal)) {
-            rig.raise(first, 0, "orders", 11);
-            rig.raise(first, 1, "stock", 12);
-            rig.write(first, 0, 11, 1, "first payload");
-            rig.write(first, 1, 12, 1, "second payload");
-            rig.write(first, 0, 11, 2, "third payload");
+        try (Journal first = fixture.openTold(journal)) {
+            fixture.raise(first, 0, "orders", 11);
+            fixture.raise(first, 1, "stock", 12);
+            fixture.write(first, 0, 11, 1, "first payload");
+            fixture.write(first, 1, 12, 1, "second payload");
+            fixture.write(first, 0, 11, 2, "third payload");
         }
     }
 
@@ -69,7 +69,7 @@ class JournalRepairTest {
     @Test
     void whatTheFirstStartOfAllTimesWasWritingNeedsNoCut() throws IOException {
         final Path first = journal.resolveSibling("first");
-        rig.openTold(first).close();
+        fixture.openTold(first).close();
         final long[] locator = {0};
         try (JournalReader reader = JournalReader.open(first)) {
             reader.poll(record -> locator[0] = record.locator(), 1);
@@ -86,13 +86,13 @@ class JournalRepairTest {
         final JournalRepair.Finding finding = new JournalRepair(first).look();
         assertTrue(finding.isMendedByStart());
         assertEquals(0, finding.loss().records());
-        rig.openTold(first).close();
+        fixture.openTold(first).close();
     }
 
     @Test
     void aCutLosesWhatItSaidKeepsACopyAndEveryFence() throws IOException {
         damage(1, "second payload");
-        assertThrows(JournalCorruptException.class, () -> rig.openTold(journal));
+        assertThrows(JournalCorruptException.class, () -> fixture.openTold(journal));
 
         final JournalRepair.Finding finding = repair.look();
 
@@ -108,9 +108,9 @@ class JournalRepairTest {
             final String kept = Files.readString(aside.findFirst().orElseThrow(), StandardCharsets.ISO_8859_1);
             assertTrue(kept.contains("SECOND PAYLOAD") && kept.contains("third payload"), kept);
         }
-        try (Journal again = rig.openTold(journal)) {
-            assertEquals(List.of("orders token=11 last=11/1 at 1/4", "stock token=12"), rig.told);
-            assertEquals(6, rig.write(again, 1, 12, 1, "again"));
+        try (Journal again = fixture.openTold(journal)) {
+            assertEquals(List.of("orders token=11 last=11/1 at 1/4", "stock token=12"), fixture.told);
+            assertEquals(6, fixture.write(again, 1, 12, 1, "again"));
         }
         assertTrue(
                 JournalVerifier.verify(journal).isIntact(),
@@ -119,9 +119,9 @@ class JournalRepairTest {
 
     @Test
     void aCutTakesYoungerGenerationsWithItAndNeverAWriterThatLives() throws IOException {
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
-            rig.write(second, 0, 13, 1, "fourth payload");
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
+            fixture.write(second, 0, 13, 1, "fourth payload");
             assertThrows(JournalInUseException.class, () -> repair.cutAt(8));
         }
         assertThrows(IllegalArgumentException.class, () -> repair.cutAt(1), "nothing would be left");
@@ -131,8 +131,8 @@ class JournalRepairTest {
 
         assertEquals(List.of(new OfResource("orders", 1, 13, 1, false)), lost.resources());
         assertEquals(0, lost.floor(), "the fence log knows it");
-        try (Journal again = rig.openTold(journal)) {
-            assertEquals("orders token=13 last=11/2 at 1/6", rig.told.get(0));
+        try (Journal again = fixture.openTold(journal)) {
+            assertEquals("orders token=13 last=11/2 at 1/6", fixture.told.get(0));
             assertEquals(3, again.recovered().checkpoint().generationLast());
         }
         assertTrue(
@@ -149,14 +149,14 @@ class JournalRepairTest {
 
     @Test
     void theNextRecordVouchesForADamagedOneAtTheCheckpointsEnd() throws IOException {
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
         }
         damage(1, "third payload");
 
         assertNull(repair.look().damage());
-        try (Journal third = rig.openTold(journal)) {
-            assertEquals(List.of("orders token=13 last=11/2 at 1/6", "stock token=12 last=12/1 at 1/5"), rig.told);
+        try (Journal third = fixture.openTold(journal)) {
+            assertEquals(List.of("orders token=13 last=11/2 at 1/6", "stock token=12 last=12/1 at 1/5"), fixture.told);
             assertEquals(6, third.recovered().passed().position());
         }
         final JournalReport report = JournalVerifier.verify(journal);
@@ -166,19 +166,19 @@ class JournalRepairTest {
     @Test
     void aDamagedLengthAtTheCheckpointsEndDoesNotHideTheNextRecord() throws IOException {
         final long locator;
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
             locator = second.appender().lastLocator();
             second.sync();
             JournalCheckpoint.write(journal, 0);
-            rig.write(second, 0, 13, 1, "fourth payload");
+            fixture.write(second, 0, 13, 1, "fourth payload");
         }
         try (FileChannel file =
                 FileChannel.open(new JournalDirectory(journal).segmentFile(2, 1), StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {-1, -1, -1, -1}), SegmentLocator.offset(locator));
         }
-        try (Journal third = rig.openTold(journal)) {
-            assertEquals("orders token=13 last=13/1 at 2/9", rig.told.get(0));
+        try (Journal third = fixture.openTold(journal)) {
+            assertEquals("orders token=13 last=13/1 at 2/9", fixture.told.get(0));
             assertEquals(8, third.recovered().passed().position());
         }
     }
@@ -188,7 +188,7 @@ class JournalRepairTest {
         assertEquals(6, JournalCheckpoint.write(journal, 0).position());
         damage(1, "third payload");
         final JournalCorruptException stopped =
-                assertThrows(JournalCorruptException.class, () -> rig.openTold(journal));
+                assertThrows(JournalCorruptException.class, () -> fixture.openTold(journal));
         assertEquals(6, stopped.position());
         assertTrue(stopped.reason().startsWith("checksum mismatch"), stopped.reason());
         assertThrows(JournalCorruptException.class, () -> repair.cutAt(7), "the damage would stay");
@@ -199,35 +199,35 @@ class JournalRepairTest {
                 new JournalLoss(6, 6, 0, List.of(), 0), finding.loss(), "what was on disk is lost, though unreadable");
         assertEquals(finding.loss(), repair.cutAt(6));
 
-        try (Journal again = rig.openTold(journal)) {
-            assertEquals(List.of("orders token=11 last=11/1 at 1/4", "stock token=12 last=12/1 at 1/5"), rig.told);
-            assertEquals(7, rig.write(again, 0, 11, 2, "again"));
+        try (Journal again = fixture.openTold(journal)) {
+            assertEquals(List.of("orders token=11 last=11/1 at 1/4", "stock token=12 last=12/1 at 1/5"), fixture.told);
+            assertEquals(7, fixture.write(again, 0, 11, 2, "again"));
         }
         assertNull(JournalVerifier.verify(journal).violation());
     }
 
     @Test
     void aCutBehindTheCheckpointKeepsTheFencesThatOnlyItKnows() throws IOException {
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
-            rig.raise(second, 2, "late", 14);
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
+            fixture.raise(second, 2, "late", 14);
             second.sync();
             JournalCheckpoint.write(journal, 0);
         }
         final JournalLoss lost = repair.cutAt(5);
 
         assertEquals(0, lost.floor(), "no fence is lost");
-        try (Journal again = rig.openTold(journal)) {
-            assertEquals(List.of("orders token=13 last=11/1 at 1/4", "stock token=12", "late token=14"), rig.told);
-            assertEquals(8, rig.write(again, 2, 14, 1, "again"), "5 is the start, and two fences are journaled again");
+        try (Journal again = fixture.openTold(journal)) {
+            assertEquals(List.of("orders token=13 last=11/1 at 1/4", "stock token=12", "late token=14"), fixture.told);
+            assertEquals(8, fixture.write(again, 2, 14, 1, "again"), "5 is the start, and two fences are journaled again");
         }
         assertNull(JournalVerifier.verify(journal).violation());
     }
 
     @Test
     void whatMissesBeforeTheCheckpointsEndIsFoundAndCut() throws IOException {
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
         }
         damage(1, "second payload");
         final JournalDirectory directory = new JournalDirectory(journal);
@@ -238,26 +238,26 @@ class JournalRepairTest {
 
         assertEquals(5, repair.look().damage().position(), "the first one");
         repair.cutAt(5);
-        rig.openTold(journal).close();
-        assertEquals(List.of("orders token=13 last=11/1 at 1/4", "stock token=12"), rig.told);
+        fixture.openTold(journal).close();
+        assertEquals(List.of("orders token=13 last=11/1 at 1/4", "stock token=12"), fixture.told);
     }
 
     @Test
     void aCutThatWasKilledIsFinishedByTheNextStart() throws IOException {
-        try (Journal second = rig.openTold(journal)) {
-            rig.raise(second, 0, "orders", 13);
-            rig.write(second, 0, 13, 1, "fourth payload");
+        try (Journal second = fixture.openTold(journal)) {
+            fixture.raise(second, 0, "orders", 13);
+            fixture.write(second, 0, 13, 1, "fourth payload");
         }
         cutAndBeKilled(7);
-        try (Journal third = rig.openTold(journal)) {
-            assertEquals("orders token=13 last=11/2 at 1/6", rig.told.get(0));
-            assertEquals(9, rig.write(third, 0, 13, 1, "fifth payload"));
+        try (Journal third = fixture.openTold(journal)) {
+            assertEquals("orders token=13 last=11/2 at 1/6", fixture.told.get(0));
+            assertEquals(9, fixture.write(third, 0, 13, 1, "fifth payload"));
         }
         assertNull(JournalVerifier.verify(journal).violation());
 
         cutAndBeKilled(5);
-        rig.openTold(journal).close();
-        assertEquals("orders token=13 last=11/1 at 1/4", rig.told.get(0));
+        fixture.openTold(journal).close();
+        assertEquals("orders token=13 last=11/1 at 1/4", fixture.told.get(0));
         assertNull(JournalVerifier.verify(journal).violation());
     }
 
@@ -265,7 +265,7 @@ class JournalRepairTest {
     void whatNoReplayReadsStaysWhereItStands() throws IOException {
         damage(1, "second payload");
         cutAndBeKilled(5);
-        rig.openTold(journal).close();
+        fixture.openTold(journal).close();
         final Path segment = new JournalDirectory(journal).segmentFile(1, 1);
         assertTrue(Files.readString(segment, StandardCharsets.ISO_8859_1).contains("third payload"));
         assertNull(JournalVerifier.verify(journal).violation());
@@ -273,10 +273,10 @@ class JournalRepairTest {
 
     @Test
     void whatAKilledCutHasLeftDoesNotTellWhatWasOnDisk() throws IOException {
-        rig.openTold(journal).close();
+        fixture.openTold(journal).close();
         damage(1, "second payload");
         cutAndBeKilled(5);
-        try (Journal third = rig.openTold(journal)) {
+        try (Journal third = fixture.openTold(journal)) {
             assertEquals(5, third.position(), "the second generation began at 7, behind 6 records on disk");
             assertNull(JournalVerifier.verify(journal).violation());
         }
@@ -285,16 +285,16 @@ class JournalRepairTest {
     @Test
     void aSegmentThatHasLostItsHeaderIsKeptAsideToo() throws IOException {
         final long last;
-        try (Journal second = rig.openTold(journal)) {
+        try (Journal second = fixture.openTold(journal)) {
             int sequence = 3;
             while (second.segment() < 2) {
-                rig.writeBytes(second, 0, 11, sequence++, new byte[60_000]);
+                fixture.writeBytes(second, 0, 11, sequence++, new byte[60_000]);
             }
             last = second.position() - 1;
             for (int i = 0; i < 5; i++) {
-                rig.writeBytes(second, 0, 11, sequence++, new byte[60_000]);
+                fixture.writeBytes(second, 0, 11, sequence++, new byte[60_000]);
             }
-            rig.write(second, 0, 11, sequence, "late payload");
+            fixture.write(second, 0, 11, sequence, "late payload");
         }
         final Path segment = new JournalDirectory(journal).segmentFile(2, 2);
         try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
@@ -314,10 +314,10 @@ class JournalRepairTest {
         final Path killed = temporary.resolve("killed");
         final JournalDirectory directory = new JournalDirectory(killed);
         final long last;
-        try (Journal second = rig.openTold(journal)) {
+        try (Journal second = fixture.openTold(journal)) {
             second.sync();
             for (int sequence = 3; second.segment() < 2; sequence++) {
-                rig.writeBytes(second, 0, 11, sequence, new byte[60_000]);
+                fixture.writeBytes(second, 0, 11, sequence, new byte[60_000]);
             }
             last = second.position();
             JournalCheckpointTest.copy(journal, killed);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A replica continues its journal without adding a record, and stores the same logical records as its leader. */
 class JournalResumeTest {
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path root;
@@ -35,8 +35,8 @@ class JournalResumeTest {
             resume(directory).close();
             try (Journal journal = resume(directory)) {
                 assertEquals(1, journal.generation());
-                assertEquals(List.of("orders token=7 last=7/" + (sequence - 1) + " at 1/" + (sequence + 1)), rig.told);
-                assertEquals(sequence + 2, rig.write(journal, 0, 7, sequence, "more"));
+                assertEquals(List.of("orders token=7 last=7/" + (sequence - 1) + " at 1/" + (sequence + 1)), fixture.told);
+                assertEquals(sequence + 2, fixture.write(journal, 0, 7, sequence, "more"));
             }
         }
         final JournalReport report = JournalVerifier.verify(directory);
@@ -52,17 +52,17 @@ class JournalResumeTest {
         final Path crashed = root.resolve("crashed");
         final long torn;
         try (Journal journal = resume(directory)) {
-            rig.write(journal, 0, 7, 2, "kept");
-            rig.write(journal, 0, 7, 3, "torn");
+            fixture.write(journal, 0, 7, 2, "kept");
+            fixture.write(journal, 0, 7, 3, "torn");
             torn = journal.appender().lastLocator();
-            rig.write(journal, 0, 7, 4, "after the tear");
+            fixture.write(journal, 0, 7, 4, "after the tear");
             copy(directory, crashed);
         }
         flip(crashed, torn);
 
         try (Journal journal = resume(crashed)) {
             assertEquals(4, journal.position());
-            assertEquals(5, rig.write(journal, 0, 7, 3, "again"));
+            assertEquals(5, fixture.write(journal, 0, 7, 3, "again"));
         }
         final JournalReport report = JournalVerifier.verify(crashed);
         assertNull(report.violation());
@@ -73,9 +73,9 @@ class JournalResumeTest {
     void aRewindForgetsLaterRecordsAndFencesEvenBehindACheckpoint() {
         final Path directory = journalWithWrites("a", 2);
         try (Journal journal = resume(directory)) {
-            rig.raise(journal, 0, "orders", 8);
-            rig.raise(journal, 1, "stock", 9);
-            rig.write(journal, 0, 8, 1, "lost");
+            fixture.raise(journal, 0, "orders", 8);
+            fixture.raise(journal, 1, "stock", 9);
+            fixture.write(journal, 0, 8, 1, "lost");
         }
         resume(directory).close();
         assertThrows(JournalCorruptException.class, () -> JournalRewind.to(directory, 8));
@@ -84,8 +84,8 @@ class JournalResumeTest {
 
         assertNull(JournalVerifier.verifyCopy(directory).violation());
         try (Journal journal = resume(directory)) {
-            assertEquals(List.of("orders token=7 last=7/1 at 1/3"), rig.told);
-            assertEquals(4, rig.write(journal, 0, 7, 2, "again"));
+            assertEquals(List.of("orders token=7 last=7/1 at 1/3"), fixture.told);
+            assertEquals(4, fixture.write(journal, 0, 7, 2, "again"));
         }
         final JournalReport report = JournalVerifier.verify(directory);
         assertNull(report.violation());
@@ -98,7 +98,7 @@ class JournalResumeTest {
         final Path directory = journalWithWrites("a", 1);
         final long synced;
         try (Journal journal = resume(directory)) {
-            rig.write(journal, 0, 7, 2, "synced");
+            fixture.write(journal, 0, 7, 2, "synced");
             synced = journal.appender().lastLocator();
         }
         flip(directory, synced);
@@ -119,7 +119,7 @@ class JournalResumeTest {
     void replicatedRecordsKeepTheirFingerprintsButNotTheirChecksums() {
         final Path leader = journalWithWrites("leader", 3);
         final Path follower = root.resolve("follower");
-        JournalRig.open(follower).close();
+        JournalFixture.open(follower).close();
         try (Journal journal = resume(follower)) {
             forEachAfterTheFirst(leader, record -> journal.appender().appendReplicated(record));
         }
@@ -134,28 +134,28 @@ class JournalResumeTest {
     void aSingleGatewayRefusesAJournalWithAnotherRole() {
         final Path directory = journalWithWrites("a", 1);
         JournalRole.RETIRED.store(directory);
-        assertTrue(assertThrows(JournalForeignException.class, () -> JournalRig.open(directory))
+        assertTrue(assertThrows(JournalForeignException.class, () -> JournalFixture.open(directory))
                 .getMessage()
                 .contains("imported into a replicated gateway"));
         JournalRole.memberOf(0xABL).store(directory);
         assertEquals("member 00000000000000ab", JournalRole.of(directory).text());
-        assertThrows(JournalForeignException.class, () -> JournalRig.open(directory));
+        assertThrows(JournalForeignException.class, () -> JournalFixture.open(directory));
         assertNull(JournalVerifier.verify(directory).violation());
     }
 
     private Path journalWithWrites(final String name, final int writes) {
         final Path directory = root.resolve(name);
-        try (Journal journal = JournalRig.open(directory)) {
-            rig.raise(journal, 0, "orders", 7);
+        try (Journal journal = JournalFixture.open(directory)) {
+            fixture.raise(journal, 0, "orders", 7);
             for (int sequence = 1; sequence <= writes; sequence++) {
-                rig.write(journal, 0, 7, sequence, "first");
+                fixture.write(journal, 0, 7, sequence, "first");
             }
         }
         return directory;
     }
 
     private Journal resume(final Path directory) {
-        return Journal.resume(JournalRig.config(directory), rig);
+        return Journal.resume(JournalFixture.config(directory), fixture);
     }
 
     private static List<Integer> fingerprints(final Path directory) {

@@ -37,24 +37,24 @@ class JournalRetentionTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private long sequence;
 
     /** Writes until the journal goes on in a segment; about 16 records to each. */
     private void fill(final Journal journal, final int segment) {
         while (journal.segment() < segment) {
             journal.tend(System.nanoTime());
-            rig.writeBytes(journal, 1, TOKEN, ++sequence, LARGE);
+            fixture.writeBytes(journal, 1, TOKEN, ++sequence, LARGE);
         }
         journal.sync();
     }
 
     /** An old write of a resource in the first segment, then five segments of another one's; a checkpoint at the end. */
     private Journal filled() {
-        final Journal journal = rig.openTold(temporary);
-        rig.raise(journal, 0, "old", 11);
-        rig.write(journal, 0, 11, 1, "kept for ever");
-        rig.raise(journal, 1, "busy", TOKEN);
+        final Journal journal = fixture.openTold(temporary);
+        fixture.raise(journal, 0, "old", 11);
+        fixture.write(journal, 0, 11, 1, "kept for ever");
+        fixture.raise(journal, 1, "busy", TOKEN);
         fill(journal, 6);
         JournalCheckpoint.write(temporary, 0);
         return journal;
@@ -85,15 +85,15 @@ class JournalRetentionTest {
             assertEquals(List.of(6), segments(), "the checkpoint's; the old write was copied");
             fill(journal, 7);
         }
-        try (Journal journal = rig.openTold(temporary);
+        try (Journal journal = fixture.openTold(temporary);
                 StoredRecords stored = journal.openStored()) {
-            assertTrue(rig.told.contains("old token=11 last=11/1 at 1/3"), rig.told::toString);
+            assertTrue(fixture.told.contains("old token=11 last=11/1 at 1/3"), fixture.told::toString);
             final RecordView record = new RecordView();
             final long locator = locatorOfOld();
             assertTrue(stored.read(1, 3, locator, record));
-            assertEquals("kept for ever", JournalRig.text(record.bytes()));
-            rig.raise(journal, 0, "old", 13);
-            rig.write(journal, 0, 13, 1, "newer");
+            assertEquals("kept for ever", JournalFixture.text(record.bytes()));
+            fixture.raise(journal, 0, "old", 13);
+            fixture.write(journal, 0, 13, 1, "newer");
             journal.sync();
             JournalCheckpoint.write(temporary, 0);
             keepFrom(1);
@@ -128,15 +128,15 @@ class JournalRetentionTest {
     void whoGoesOnByNameMissesNothingOfAResourceThatIsYoungerThanHistory() throws IOException {
         try (Journal journal = filled()) {
             keepFrom(Long.MAX_VALUE);
-            rig.raise(journal, 2, "young", 17);
-            rig.write(journal, 2, 17, 1, "one");
+            fixture.raise(journal, 2, "young", 17);
+            fixture.write(journal, 2, 17, 1, "one");
             journal.sync();
             final JournalMark mark;
             try (JournalReader reader = Replay.of(temporary).resource("young").open()) {
                 while (reader.poll(record -> {}, 100) > 0) {}
                 mark = reader.mark();
             }
-            rig.write(journal, 2, 17, 2, "two");
+            fixture.write(journal, 2, 17, 2, "two");
             journal.sync();
             assertEquals(
                     List.of(mark.position() + 1),
@@ -232,10 +232,10 @@ class JournalRetentionTest {
 
     /** A journal whose segments, from the second on, begin so many nanoseconds after it was opened. @return when that was */
     private long filledAt(final long... begunNs) {
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             final long openedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-            rig.raise(journal, 0, "idle", 11);
-            rig.raise(journal, 1, "busy", TOKEN);
+            fixture.raise(journal, 0, "idle", 11);
+            fixture.raise(journal, 1, "busy", TOKEN);
             for (int i = 0; i < begunNs.length; i++) {
                 journal.appender().timestampNs(openedNs + begunNs[i]);
                 fill(journal, i + 2);
@@ -268,12 +268,12 @@ class JournalRetentionTest {
     @Test
     void aCutSaysWhatItTakesWhereTheRecordBeforeIsGone() {
         final long last;
-        try (Journal journal = rig.openTold(temporary)) {
-            rig.raise(journal, 0, "slow", 11);
-            rig.write(journal, 0, 11, 1, "removed, for it is not the last one");
-            rig.raise(journal, 1, "busy", TOKEN);
+        try (Journal journal = fixture.openTold(temporary)) {
+            fixture.raise(journal, 0, "slow", 11);
+            fixture.write(journal, 0, 11, 1, "removed, for it is not the last one");
+            fixture.raise(journal, 1, "busy", TOKEN);
             fill(journal, 4);
-            last = rig.write(journal, 0, 11, 2, "cut");
+            last = fixture.write(journal, 0, 11, 2, "cut");
             journal.sync();
             JournalCheckpoint.write(temporary, 0);
         }
@@ -282,11 +282,11 @@ class JournalRetentionTest {
         final JournalLoss loss = new JournalRepair(temporary).cutAt(last);
 
         assertEquals(List.of(new JournalLoss.OfResource("slow", 1, 11, 2, true)), loss.resources());
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             assertEquals(
                     "the last record of a resource is missing: name=slow",
                     JournalVerifier.verify(temporary).violation().reason());
-            rig.write(journal, 0, 11, 2, "written again");
+            fixture.write(journal, 0, 11, 2, "written again");
             assertNull(JournalVerifier.verify(temporary).violation());
         }
     }
@@ -295,21 +295,21 @@ class JournalRetentionTest {
     void whatAStartHasCutIsNoMeasureOfWhatIsOld() throws IOException {
         final Path killed = temporary.resolve("killed");
         final JournalDirectory directory = new JournalDirectory(killed);
-        try (Journal journal = rig.openTold(temporary.resolve("journal"))) {
-            rig.raise(journal, 0, "idle", 11);
-            rig.raise(journal, 1, "busy", TOKEN);
+        try (Journal journal = fixture.openTold(temporary.resolve("journal"))) {
+            fixture.raise(journal, 0, "idle", 11);
+            fixture.raise(journal, 1, "busy", TOKEN);
             journal.tend(System.nanoTime());
             journal.sync();
-            rig.write(journal, 1, TOKEN, 1, "torn");
+            fixture.write(journal, 1, TOKEN, 1, "torn");
             for (int i = 2; journal.segment() < 2; i++) {
-                rig.write(journal, 1, TOKEN, i, "many small ones, so that the next segment begins at a high position");
+                fixture.write(journal, 1, TOKEN, i, "many small ones, so that the next segment begins at a high position");
             }
             JournalFloorTest.copy(temporary.resolve("journal"), killed);
         }
         final byte[] bytes = Files.readAllBytes(directory.segmentFile(1, 1));
         bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("torn")] ^= 1;
         Files.write(directory.segmentFile(1, 1), bytes, StandardOpenOption.WRITE);
-        try (Journal journal = rig.openTold(killed)) {
+        try (Journal journal = fixture.openTold(killed)) {
             assertEquals(3, journal.recovered().position());
             fill(journal, 5);
             JournalCheckpoint.write(killed, 0);
@@ -345,7 +345,7 @@ class JournalRetentionTest {
         Files.delete(directory.segmentFile(1, 4));
 
         assertNull(JournalVerifier.verify(temporary).violation());
-        try (Journal journal = rig.openTold(temporary)) {
+        try (Journal journal = fixture.openTold(temporary)) {
             assertEquals(2, journal.generation());
         }
         assertNull(JournalVerifier.verify(temporary).violation());

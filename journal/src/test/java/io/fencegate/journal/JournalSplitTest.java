@@ -39,7 +39,7 @@ class JournalSplitTest {
     private static final int CHILDREN = 3;
     private static final int HANDLES = 7;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final String[] names = new String[HANDLES];
     private final long[] tokens = new long[HANDLES];
     private final long[] sequences = new long[HANDLES];
@@ -55,7 +55,7 @@ class JournalSplitTest {
     void eachChildHasExactlyItsNamesStateAndRecords(final int seed) throws IOException {
         final Random random = new Random(seed);
         for (int generation = 0; generation < 3; generation++) {
-            try (Journal journal = JournalRig.open(parent())) {
+            try (Journal journal = JournalFixture.open(parent())) {
                 IntStream.range(0, 300).forEach(step -> act(journal, random));
                 if (generation < seed - 1) {
                     retain(journal, parent());
@@ -74,7 +74,7 @@ class JournalSplitTest {
             assertEquals(whole.identity, part.identity);
             assertNoFileContains(child(child), "payload-of-" + (child + 1) % CHILDREN);
 
-            try (Journal journal = JournalRig.open(child(child))) {
+            try (Journal journal = JournalFixture.open(child(child))) {
                 retain(journal, child(child));
             }
             assertNull(JournalVerifier.verify(child(child)).violation());
@@ -91,7 +91,7 @@ class JournalSplitTest {
         if (names[handle] == null || action == 0) {
             raise(journal, handle, names[handle] == null ? "name-" + handle : names[handle]);
         } else if (action == 1 && handle >= CHILDREN) {
-            rig.delete(journal, handle, tokens[handle], ++sequences[handle]);
+            fixture.delete(journal, handle, tokens[handle], ++sequences[handle]);
             offsets[handle] = 0;
             journal.appender().appendFenceReclaimed(handle, tokens[handle]);
             journal.fenceLog().appendReclaim(handle, tokens[handle]);
@@ -105,7 +105,7 @@ class JournalSplitTest {
         } else {
             final int count = action == 4 ? 5 : 1;
             final String text = ("payload-of-" + childOf(names[handle]) + " ").repeat(1 + random.nextInt(1500));
-            rig.batch(journal, handle, tokens[handle], sequences[handle] + 1, count, bytesOf(text));
+            fixture.batch(journal, handle, tokens[handle], sequences[handle] + 1, count, bytesOf(text));
             sequences[handle] += count;
             offsets[handle] += count;
         }
@@ -115,28 +115,28 @@ class JournalSplitTest {
         names[handle] = name;
         tokens[handle] = ++token;
         sequences[handle] = 0;
-        rig.raise(journal, handle, name, token);
+        fixture.raise(journal, handle, name, token);
     }
 
     @Test
     void aJournalWithoutOffsetsKeepsTheLastRecordsThatPinSegments() throws IOException {
         DirectoryText.restore(Files.readAllLines(PinnedSegmentsTest.GOLDEN), Files.createDirectory(parent()));
-        try (Journal journal = Journal.resume(JournalRig.config(parent()), rig)) {
-            rig.raise(journal, 2, "name-0", 20);
-            rig.raise(journal, 3, "name-1", 20);
-            rig.write(journal, 2, 20, 1, "pinned");
+        try (Journal journal = Journal.resume(JournalFixture.config(parent()), fixture)) {
+            fixture.raise(journal, 2, "name-0", 20);
+            fixture.raise(journal, 3, "name-1", 20);
+            fixture.write(journal, 2, 20, 1, "pinned");
             for (int sequence = 1; sequence < 60; sequence++) {
-                rig.writeBytes(journal, 3, 20, sequence, new byte[60_000]);
+                fixture.writeBytes(journal, 3, 20, sequence, new byte[60_000]);
             }
             retain(journal, parent());
         }
-        assertEquals(0, KeptRig.list(parent()).positionCopied());
+        assertEquals(0, KeptFixture.list(parent()).positionCopied());
         JournalRole.IMPORTED.store(parent());
         split(Floor.UNTOLD, seal -> false);
         JournalRole.SINGLE.store(parent());
 
         final Content whole = new Content(parent());
-        assertEquals(1, KeptRig.list(child(0)).items().size());
+        assertEquals(1, KeptFixture.list(child(0)).items().size());
         for (int child = 0; child < CHILDREN; child++) {
             final Content part = new Content(child(child));
             part.byName.values().forEach(lines -> lines.removeIf(line -> line.startsWith("kept")));
@@ -146,12 +146,12 @@ class JournalSplitTest {
 
     @Test
     void whatOnlyTheFenceLogHoldsIsKept() throws IOException {
-        try (Journal journal = JournalRig.open(parent())) {
-            rig.raise(journal, 0, "name-0", 1);
-            rig.raiseLogged(journal, 0, "name-0", 2);
-            rig.raiseLogged(journal, 1, "name-1", 5);
+        try (Journal journal = JournalFixture.open(parent())) {
+            fixture.raise(journal, 0, "name-0", 1);
+            fixture.raiseLogged(journal, 0, "name-0", 2);
+            fixture.raiseLogged(journal, 1, "name-1", 5);
             journal.fenceLog().appendReclaim(1, 5);
-            rig.raiseLogged(journal, 1, "name-2", 6);
+            fixture.raiseLogged(journal, 1, "name-2", 6);
         }
         split(Floor.UNTOLD, seal -> false);
 
@@ -168,8 +168,8 @@ class JournalSplitTest {
         final Path ceiling = new JournalDirectory(parent()).ceiling();
         final byte[] stored;
         final Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "split-test");
-        try (Journal journal = JournalRig.open(parent())) {
-            rig.raise(journal, 0, "name-0", 1);
+        try (Journal journal = JournalFixture.open(parent())) {
+            fixture.raise(journal, 0, "name-0", 1);
             final CeilingFile file = journal.createCeiling(memory);
             file.store(1000);
             stored = Files.readAllBytes(ceiling);
@@ -183,8 +183,8 @@ class JournalSplitTest {
 
     @Test
     void aChildWithoutFencesStaysBoundToTheIssuer() throws IOException {
-        try (Journal journal = JournalRig.open(parent())) {
-            rig.raise(journal, 0, "name-0", 7);
+        try (Journal journal = JournalFixture.open(parent())) {
+            fixture.raise(journal, 0, "name-0", 7);
         }
         split(Floor.UNTOLD, seal -> seal == 9);
 
@@ -194,7 +194,7 @@ class JournalSplitTest {
 
     @Test
     void aCopyNeedsAFloor() throws IOException {
-        JournalRig.open(parent()).close();
+        JournalFixture.open(parent()).close();
         Files.delete(new JournalDirectory(parent()).writerOrigin());
 
         assertThrows(FloorMissingException.class, () -> split(Floor.UNTOLD, seal -> false));
@@ -204,24 +204,24 @@ class JournalSplitTest {
 
     @Test
     void aParentAndItsChildNeverServeTogether() throws IOException {
-        try (Journal running = JournalRig.open(parent())) {
+        try (Journal running = JournalFixture.open(parent())) {
             assertThrows(JournalInUseException.class, () -> JournalSplit.lock(parent()));
-            rig.raise(running, 0, "name-0", 1);
+            fixture.raise(running, 0, "name-0", 1);
         }
         try (JournalSplit split = JournalSplit.lock(parent())) {
             final JournalSplit.Rules rules = new JournalSplit.Rules(name -> 0, seal -> false);
-            split.write(List.of(JournalRig.config(child(0))), rules, Floor.UNTOLD, step -> {});
-            assertThrows(JournalForeignException.class, () -> JournalRig.open(child(0)));
+            split.write(List.of(JournalFixture.config(child(0))), rules, Floor.UNTOLD, step -> {});
+            assertThrows(JournalForeignException.class, () -> JournalFixture.open(child(0)));
             split.retire(2);
         }
-        final String reason = assertThrows(JournalForeignException.class, () -> JournalRig.open(parent()))
+        final String reason = assertThrows(JournalForeignException.class, () -> JournalFixture.open(parent()))
                 .getMessage();
         assertTrue(reason.contains("it was split") && reason.contains("partitions=2"), reason);
     }
 
     @Test
     void aChildIsNotBackedUpAmongItsParentsBackups() throws IOException {
-        JournalRig.open(parent()).close();
+        JournalFixture.open(parent()).close();
         JournalBackup.run(parent(), directory.resolve("backups"), step -> {});
         split(Floor.UNTOLD, seal -> false);
         Files.writeString(child(0).resolve("partition"), "0/3\n");
@@ -233,7 +233,7 @@ class JournalSplitTest {
 
     private void split(final Floor floor, final LongPredicate isIssuerMark) throws IOException {
         final List<JournalConfig> targets = IntStream.range(0, CHILDREN)
-                .mapToObj(child -> JournalRig.config(child(child)))
+                .mapToObj(child -> JournalFixture.config(child(child)))
                 .toList();
         try (JournalSplit split = JournalSplit.lock(parent())) {
             split.write(targets, new JournalSplit.Rules(JournalSplitTest::childOf, isIssuerMark), floor, step -> {});
@@ -292,7 +292,7 @@ class JournalSplitTest {
 
         Content(final Path path) {
             final RecordView record = new RecordView();
-            try (Journal journal = Journal.open(JournalRig.config(path), Floor.UNTOLD, this);
+            try (Journal journal = Journal.open(JournalFixture.config(path), Floor.UNTOLD, this);
                     StoredRecords stored = journal.openStored();
                     KeptRecords kept = new KeptRecords(new JournalDirectory(path), journal.journalId())) {
                 identity = journal.identity();
@@ -318,7 +318,7 @@ class JournalSplitTest {
                 byName.computeIfAbsent(name, key -> new ArrayList<>())
                         .add(place + " " + record.kind() + " " + record.generation() + "/" + record.position() + " "
                                 + record.token() + "/" + record.sequence() + " " + record.batchIndex() + " "
-                                + JournalRig.text(record.bytes()).hashCode());
+                                + JournalFixture.text(record.bytes()).hashCode());
             }
         }
 

@@ -41,17 +41,17 @@ class JournalStartTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     private Path killedJournal() throws IOException {
         final Path source = temporary.resolve("source");
         final Path killed = temporary.resolve("killed");
-        try (Journal journal = rig.openTold(source)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "synced");
+        try (Journal journal = fixture.openTold(source)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "synced");
             journal.sync();
-            rig.write(journal, 0, 11, 2, "second payload");
-            rig.write(journal, 0, 11, 3, "third payload");
+            fixture.write(journal, 0, 11, 2, "second payload");
+            fixture.write(journal, 0, 11, 3, "third payload");
             copy(source, killed);
         }
         return killed;
@@ -83,13 +83,13 @@ class JournalStartTest {
         overwrite(file, indexOf(file, "second payload"), "SECOND".getBytes(StandardCharsets.US_ASCII));
         final JournalReport before = JournalVerifier.verify(directory);
         assertEquals(4, before.violation().position());
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             final Cut cut = journal.recovered().cut();
             assertEquals(4, cut.position());
             assertEquals(1, cut.salvaged());
             assertEquals(file.toString(), cut.file());
-            assertEquals(List.of("orders token=11 last=11/1 at 1/3"), rig.told);
-            assertEquals(5, rig.write(journal, 0, 11, 2, "again"));
+            assertEquals(List.of("orders token=11 last=11/1 at 1/3"), fixture.told);
+            assertEquals(5, fixture.write(journal, 0, 11, 2, "again"));
         }
         final List<Path> aside;
         try (Stream<Path> paths = Files.list(directory.resolve("aside"))) {
@@ -98,9 +98,9 @@ class JournalStartTest {
         assertEquals(1, aside.size());
         final String kept = Files.readString(aside.get(0), StandardCharsets.ISO_8859_1);
         assertTrue(kept.contains("SECOND payload") && kept.contains("third payload"), kept);
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertNull(journal.recovered().cut());
-            assertEquals(List.of("orders token=11 last=11/2 at 2/5"), rig.told);
+            assertEquals(List.of("orders token=11 last=11/2 at 2/5"), fixture.told);
         }
         assertTrue(JournalVerifier.verify(directory).isIntact());
     }
@@ -116,17 +116,17 @@ class JournalStartTest {
                 new String(bytes, begin, payload + "third payload".length() - begin, StandardCharsets.ISO_8859_1);
         final Path directory = temporary.resolve("attacked");
         final Path killed = temporary.resolve("attacked-and-killed");
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "first payload");
-            rig.writeBytes(journal, 0, 11, 2, record.getBytes(StandardCharsets.ISO_8859_1));
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "first payload");
+            fixture.writeBytes(journal, 0, 11, 2, record.getBytes(StandardCharsets.ISO_8859_1));
             copy(directory, killed);
         }
         final Path attacked = segmentFile(killed, 1);
         final long holder = indexOf(attacked, record) - JournalLimits.ACCEPTED_FIXED_LENGTH;
         final int timestamp = JournalLimits.HEADER_LENGTH + RecordHeadDecoder.timestampNsEncodingOffset();
         overwrite(attacked, holder + timestamp, new byte[] {1, 2, 3});
-        try (Journal journal = rig.openTold(killed)) {
+        try (Journal journal = fixture.openTold(killed)) {
             assertEquals(4, journal.recovered().cut().position());
             assertEquals(0, journal.recovered().cut().salvaged());
         }
@@ -139,12 +139,12 @@ class JournalStartTest {
         final byte[] intact = Files.readAllBytes(file);
         final int journalIdOffset = headerOffset(intact) + JournalLimits.HEADER_LENGTH;
         overwrite(file, journalIdOffset, new byte[] {(byte) ~intact[journalIdOffset]});
-        JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
+        JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertTrue(e.reason().startsWith("segment header is damaged"), e.reason());
 
         overwrite(file, 0, intact);
         Files.move(file.getParent(), file.getParent().resolveSibling("seg-000002"));
-        e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
+        e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertTrue(e.reason().startsWith("segment header does not match the file's path"), e.reason());
     }
 
@@ -163,15 +163,15 @@ class JournalStartTest {
         final Path source = temporary.resolve("source");
         final Path killed = temporary.resolve("killed");
         final JournalDirectory disk = new JournalDirectory(killed);
-        try (Journal journal = rig.openTold(source)) {
+        try (Journal journal = fixture.openTold(source)) {
             journal.tend(System.nanoTime());
-            rig.raise(journal, 0, "orders", 11);
+            fixture.raise(journal, 0, "orders", 11);
             copy(source, killed);
         }
         assertEquals(List.of(1, 2), disk.segments(1));
-        try (Journal journal = rig.openTold(killed)) {
+        try (Journal journal = fixture.openTold(killed)) {
             assertEquals(2, journal.generation());
-            assertEquals(List.of("orders token=11"), rig.told);
+            assertEquals(List.of("orders token=11"), fixture.told);
             assertEquals(List.of(1), disk.segments(1));
             assertTrue(Files.size(disk.segmentFile(1, 1)) < 1 << 18);
         }
@@ -186,7 +186,7 @@ class JournalStartTest {
         final byte[] fenceLog = Files.readAllBytes(fenceLog(directory, 1));
         for (int attempt = 0; attempt < 2; attempt++) {
             final JournalCorruptException e =
-                    assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
+                    assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
             assertEquals(3, e.position());
             assertEquals(file.toString(), e.file());
             assertTrue(e.reason().startsWith("checksum mismatch"), e.reason());
@@ -198,15 +198,15 @@ class JournalStartTest {
     void refusesDamageInTheLastRecordThatWasSynced() throws IOException {
         final Path source = temporary.resolve("source");
         final Path killed = temporary.resolve("killed");
-        try (Journal journal = rig.openTold(source)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "synced");
+        try (Journal journal = fixture.openTold(source)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "synced");
             journal.sync();
             copy(source, killed);
         }
         final Path file = segmentFile(killed, 1);
         overwrite(file, indexOf(file, "synced"), "SYNCED".getBytes(StandardCharsets.US_ASCII));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(killed));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(killed));
         assertEquals(3, e.position());
     }
 
@@ -214,13 +214,13 @@ class JournalStartTest {
     void refusesDamageInTheLastFenceThatWasSynced() throws IOException {
         final Path source = temporary.resolve("source");
         final Path killed = temporary.resolve("killed");
-        try (Journal journal = rig.openTold(source)) {
-            rig.raiseLogged(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(source)) {
+            fixture.raiseLogged(journal, 0, "orders", 11);
             copy(source, killed);
         }
         final Path fenceLog = fenceLog(killed, 1);
         overwrite(fenceLog, indexOf(fenceLog, "orders"), "Orders".getBytes(StandardCharsets.US_ASCII));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(killed));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(killed));
         assertEquals(fenceLog.toString(), e.file());
     }
 
@@ -228,7 +228,7 @@ class JournalStartTest {
     void refusesAJournalWhoseGenerationIsGone() throws IOException {
         final Path directory = killedJournal();
         Files.delete(segmentFile(directory, 1));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertEquals(1, e.position());
     }
 
@@ -237,15 +237,15 @@ class JournalStartTest {
         final Path source = temporary.resolve("source");
         final Path killed = temporary.resolve("killed");
         final long end;
-        try (Journal journal = rig.openTold(source)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(source)) {
+            fixture.raise(journal, 0, "orders", 11);
             end = journal.fenceLog().appendedOffset();
             copy(source, killed);
         }
         overwrite(fenceLog(killed, 1), ENTRIES_OFFSET + end, new byte[] {1, 2, 3, 4, 80, 0, 0, 0, 56});
-        try (Journal journal = rig.openTold(killed)) {
+        try (Journal journal = fixture.openTold(killed)) {
             assertEquals(2, journal.generation());
-            assertEquals(List.of("orders token=11"), rig.told);
+            assertEquals(List.of("orders token=11"), fixture.told);
         }
     }
 
@@ -257,7 +257,7 @@ class JournalStartTest {
         Files.writeString(directory.resolve("fence-000000000003.log"), "made by another, which passed over the others");
         Files.writeString(directory.resolve("fence-000000000004.log.new"), "half made by the next");
         for (int generation = 1; generation <= 2; generation++) {
-            try (Journal journal = rig.openTold(directory)) {
+            try (Journal journal = fixture.openTold(directory)) {
                 assertEquals(generation, journal.generation());
             }
         }
@@ -266,19 +266,19 @@ class JournalStartTest {
     @Test
     void aGenerationNumberIsNotUsedAgainEvenIfItsDirectoryWasNeverMade() throws IOException {
         final Path directory = temporary.resolve("journal");
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
         }
         final Path saved = temporary.resolve("saved");
         copy(directory, saved);
         final long journalId;
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertEquals(2, journal.generation());
             journalId = journal.journalId();
         }
         // As if the second start had died between fence log and queue.
         replaceFenceLog(directory, saved);
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(saved));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(saved));
         assertTrue(e.reason().startsWith("journal ends below the synced position"), e.reason());
         assertEquals(journalId, JournalVerifier.verify(directory).journalId());
     }
@@ -286,19 +286,19 @@ class JournalStartTest {
     @Test
     void refusesAFenceLogThatWentBack() throws IOException {
         final Path directory = temporary.resolve("journal");
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
             for (int sequence = 1; sequence <= 100; sequence++) {
-                rig.write(journal, 0, 11, sequence, "more records than a fence has bytes");
+                fixture.write(journal, 0, 11, sequence, "more records than a fence has bytes");
             }
         }
         final Path backup = temporary.resolve("backup");
         copy(directory, backup);
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertEquals(2, journal.generation());
         }
         replaceFenceLog(backup, directory);
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
+        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertTrue(e.reason().startsWith("fence log is older than the journal"), e.reason());
         assertEquals(e.reason(), JournalVerifier.verify(directory).violation().reason());
 
@@ -312,7 +312,7 @@ class JournalStartTest {
         final Path directory = temporary.resolve("mounted");
         Files.createDirectories(directory.resolve("lost+found"));
         for (int generation = 1; generation <= 2; generation++) {
-            try (Journal journal = rig.openTold(directory)) {
+            try (Journal journal = fixture.openTold(directory)) {
                 assertEquals(generation, journal.generation());
             }
         }
@@ -322,22 +322,22 @@ class JournalStartTest {
     void refusesWhatIsNoJournalAndLeavesItAlone() throws IOException {
         final Path directory = Files.createDirectories(temporary.resolve("photos"));
         Files.writeString(directory.resolve("cat.jpg"), "meow");
-        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> rig.openTold(directory));
+        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
         assertTrue(e.getMessage().contains("found=cat.jpg"), e.getMessage());
         try (Stream<Path> paths = Files.list(directory)) {
             assertEquals(1, paths.count());
         }
-        assertThrows(JournalForeignException.class, () -> rig.openTold(directory.resolve("cat.jpg")));
+        assertThrows(JournalForeignException.class, () -> fixture.openTold(directory.resolve("cat.jpg")));
         assertThrows(JournalForeignException.class, () -> JournalReader.open(temporary.resolve("nowhere")));
         Files.writeString(directory.resolve("checkpoint-000000000001"), "meow".repeat(4000));
-        assertThrows(JournalForeignException.class, () -> rig.openTold(directory));
+        assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {JournalLimits.FORMAT_VERSION - 1, JournalLimits.FORMAT_VERSION + 1})
     void refusesAnotherFormatInWords(final int format) throws IOException {
         final Path directory = temporary.resolve("journal");
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertNotNull(journal.fenceLog());
         }
         final Path checkpoint = directory.resolve("checkpoint-000000000001");
@@ -348,7 +348,7 @@ class JournalStartTest {
         crc.update(header.array(), 4, header.getInt(4) - 4);
         header.putInt(0, (int) crc.getValue());
         overwrite(checkpoint, 0, header.array());
-        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> rig.openTold(directory));
+        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
         final String age = format > JournalLimits.FORMAT_VERSION ? "a newer" : "an older";
         assertTrue(e.getMessage().contains(age + " version: format=" + format), e.getMessage());
         assertThrows(JournalForeignException.class, () -> JournalVerifier.verify(directory));

@@ -26,12 +26,12 @@ class JournalTest {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @Test
     void trimsOnAFullDiskLeaveRoomForFences(@TempDir final Path path) {
-        final JournalRig holder = new JournalRig();
-        try (Journal journal = JournalRig.open(path)) {
+        final JournalFixture holder = new JournalFixture();
+        try (Journal journal = JournalFixture.open(path)) {
             holder.raise(journal, 0, "orders", 1);
             // Without housekeeping no further segment is prepared, as on a full disk.
             while (journal.appender().hasRoom(0)) {
@@ -52,21 +52,21 @@ class JournalTest {
 
     @Test
     void remembersOverGenerationsWhatWasAppended() {
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertEquals(1, journal.generation());
             assertEquals(1, journal.syncedPosition());
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
-            rig.raise(journal, 1, "stock", 12);
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
+            fixture.raise(journal, 1, "stock", 12);
         }
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertEquals(2, journal.generation());
-            assertEquals(List.of("orders token=11 last=11/1 at 1/3", "stock token=12"), rig.told);
-            assertEquals(6, rig.write(journal, 0, 11, 2, "two"));
+            assertEquals(List.of("orders token=11 last=11/1 at 1/3", "stock token=12"), fixture.told);
+            assertEquals(6, fixture.write(journal, 0, 11, 2, "two"));
         }
-        try (Journal journal = rig.openTold(directory)) {
+        try (Journal journal = fixture.openTold(directory)) {
             assertEquals(3, journal.generation());
-            assertEquals("orders token=11 last=11/2 at 2/6", rig.told.get(0));
+            assertEquals("orders token=11 last=11/2 at 2/6", fixture.told.get(0));
             assertNull(journal.recovered().cut());
         }
         final JournalReport report = JournalVerifier.verify(directory);
@@ -79,11 +79,11 @@ class JournalTest {
     @Test
     void writersWaitWhileSegmentsWaitForTheDisk() {
         final byte[] payload = new byte[32 << 10];
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
             int sequence = 0;
             while (journal.appender().hasRoom(payload.length)) {
-                rig.writeBytes(journal, 0, 11, ++sequence, payload);
+                fixture.writeBytes(journal, 0, 11, ++sequence, payload);
                 journal.tend(System.nanoTime());
             }
             assertEquals(5, journal.segment());
@@ -98,19 +98,19 @@ class JournalTest {
     @Test
     void readsARecordByItsLocatorInThisAndInAnOlderGeneration() {
         final long oldPosition;
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
-            oldPosition = rig.write(journal, 0, 11, 1, "old");
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
+            oldPosition = fixture.write(journal, 0, 11, 1, "old");
             for (int i = 2; i < 100; i++) {
-                rig.write(journal, 0, 11, i, "more " + i);
+                fixture.write(journal, 0, 11, i, "more " + i);
             }
         }
-        try (Journal journal = rig.openTold(directory)) {
-            final long position = rig.write(journal, 0, 11, 100, "new");
+        try (Journal journal = fixture.openTold(directory)) {
+            final long position = fixture.write(journal, 0, 11, 100, "new");
             final long locator = journal.appender().lastLocator();
             final RecordView record = new RecordView();
             assertTrue(journal.reader().read(2, position, locator, record));
-            assertEquals("new", JournalRig.text(record.bytes()));
+            assertEquals("new", JournalFixture.text(record.bytes()));
             assertEquals(100, record.sequence());
             final Map<Long, Long> locators = locators();
             final long oldLocator = locators.get(oldPosition);
@@ -118,9 +118,9 @@ class JournalTest {
             assertFalse(journal.reader().read(1, oldPosition, oldLocator, record), "the line opens no files");
             try (StoredRecords stored = journal.openStored()) {
                 assertTrue(stored.read(1, oldPosition, oldLocator, record));
-                assertEquals("old", JournalRig.text(record.bytes()));
+                assertEquals("old", JournalFixture.text(record.bytes()));
                 assertTrue(stored.read(2, position, locator, record));
-                assertEquals("new", JournalRig.text(record.bytes()));
+                assertEquals("new", JournalFixture.text(record.bytes()));
                 assertFalse(stored.read(7, oldPosition, oldLocator, record));
                 assertFalse(stored.read(1, oldPosition, oldLocator | 1L << 40, record));
                 for (final long wrong : new long[] {nextLocator, oldLocator + 4, oldLocator | 1L << 31}) {
@@ -142,8 +142,8 @@ class JournalTest {
     @Test
     void countsRefusalsByVerdict() {
         final UnsafeBuffer name = new UnsafeBuffer("unknown".getBytes());
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
             final Refusal refusal = new Refusal();
             journal.appender()
                     .appendRefused(refusal.request(21, 9, 4, 77).resource(0, 11).omitted(3));
@@ -159,9 +159,9 @@ class JournalTest {
 
     @Test
     void isReplayedWhileItsGatewayRuns() {
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
             final List<String> seen = new ArrayList<>();
             try (JournalReader reader = JournalReader.open(directory)) {
                 assertEquals(2, reader.poll(record -> seen.add(record.kind() + " " + record.position()), 2));
@@ -176,10 +176,10 @@ class JournalTest {
     @Test
     void isIntactToAnAuditAtEveryMomentOfAnAppendingGateway() throws Exception {
         final AtomicBoolean audited = new AtomicBoolean();
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 1);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 1);
             final Thread line = new Thread(() -> {
-                final JournalRig lineRig = new JournalRig();
+                final JournalFixture lineRig = new JournalFixture();
                 for (int i = 1; i < 400_000 && !audited.get(); i++) {
                     lineRig.write(journal, 0, 1, i, "payload " + i);
                 }
@@ -203,13 +203,13 @@ class JournalTest {
     void goesOnInTheNextSegmentAndSealsTheOneItLeft() throws IOException {
         final String payload = "x".repeat(60_000);
         final JournalDirectory disk = new JournalDirectory(directory);
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
             final RecordView record = new RecordView();
             for (int i = 1; i <= 50; i++) {
-                final long position = rig.write(journal, 0, 11, i, payload + i);
+                final long position = fixture.write(journal, 0, 11, i, payload + i);
                 assertTrue(journal.reader().read(1, position, journal.appender().lastLocator(), record));
-                assertEquals(payload + i, JournalRig.text(record.bytes()));
+                assertEquals(payload + i, JournalFixture.text(record.bytes()));
             }
             assertEquals(List.of(1, 2, 3, 4), disk.segments(1));
             assertEquals(1, journal.syncedPosition(), "whoever prepares segments waits for no sync");
@@ -220,9 +220,9 @@ class JournalTest {
         final JournalReport report = JournalVerifier.verify(directory);
         assertTrue(report.isIntact(), () -> report.violation().getMessage());
         assertEquals(50, report.writesAccepted());
-        try (Journal journal = rig.openTold(directory);
+        try (Journal journal = fixture.openTold(directory);
                 StoredRecords stored = journal.openStored()) {
-            assertEquals(List.of("orders token=11 last=11/50 at 1/52"), rig.told);
+            assertEquals(List.of("orders token=11 last=11/50 at 1/52"), fixture.told);
             final Map<Long, Long> locators = locators();
             final RecordView record = new RecordView();
             for (long position = 3; position <= 52; position++) {
@@ -234,14 +234,14 @@ class JournalTest {
 
     @Test
     void bringsFencesToTheHigherOfFenceLogAndJournal() {
-        try (Journal journal = rig.openTold(directory)) {
-            rig.raise(journal, 0, "orders", 11);
-            rig.raiseLogged(journal, 0, "orders", 15);
-            rig.raiseLogged(journal, 1, "stock", 16);
+        try (Journal journal = fixture.openTold(directory)) {
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.raiseLogged(journal, 0, "orders", 15);
+            fixture.raiseLogged(journal, 1, "stock", 16);
         }
         for (int start = 0; start < 2; start++) {
-            try (Journal journal = rig.openTold(directory)) {
-                assertEquals(List.of("orders token=15", "stock token=16"), rig.told);
+            try (Journal journal = fixture.openTold(directory)) {
+                assertEquals(List.of("orders token=15", "stock token=16"), fixture.told);
                 assertEquals(start == 0 ? 2 : 0, journal.recovered().unjournaled());
             }
         }
@@ -251,17 +251,17 @@ class JournalTest {
     void startsOnAFullDiskHoweverManyFencesOnlyTheFenceLogKept() {
         final int resources = 9000;
         final String name = "n".repeat(120);
-        try (Journal journal = Journal.open(new JournalConfig(directory, 1 << 20, 0, 4 << 20), rig)) {
+        try (Journal journal = Journal.open(new JournalConfig(directory, 1 << 20, 0, 4 << 20), fixture)) {
             for (int i = 0; i < resources; i++) {
-                rig.appendLogged(journal, i, name + i, i + 1);
+                fixture.appendLogged(journal, i, name + i, i + 1);
             }
             journal.fenceLog().sync();
         }
         final JournalConfig config = new JournalConfig(directory, 1 << 20, Long.MAX_VALUE >> 2, 64 << 10);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             assertEquals(resources, journal.recovered().unjournaled());
             assertFalse(journal.appender().hasRoom(100));
-            rig.raise(journal, resources, "orders", 11);
+            fixture.raise(journal, resources, "orders", 11);
         }
         assertTrue(JournalVerifier.verify(directory).isIntact());
     }
@@ -269,12 +269,12 @@ class JournalTest {
     @Test
     void takesFencesButNoWritesWhereTheDiskIsFullAtTheStart() {
         final JournalConfig config = new JournalConfig(directory, 1 << 20, Long.MAX_VALUE >> 2, 64 << 10);
-        try (Journal journal = Journal.open(config, rig)) {
+        try (Journal journal = Journal.open(config, fixture)) {
             journal.tend(System.nanoTime());
             assertFalse(journal.appender().hasRoom(100));
             assertTrue(journal.appender().hasRoomForFence());
             assertTrue(journal.appender().recordsMax() > 0, "requests are read, to be refused");
-            rig.raise(journal, 0, "orders", 11);
+            fixture.raise(journal, 0, "orders", 11);
         }
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.journal.KeptRig.Resource;
+import io.fencegate.journal.KeptFixture.Resource;
 import io.fencegate.journal.backup.BackupFiles;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.FileCopy;
@@ -46,17 +46,17 @@ class KeptRecordsTest {
     private Path temporary;
 
     private Path path;
-    private KeptRig rig;
+    private KeptFixture fixture;
 
     @BeforeEach
     void open() {
         path = temporary.resolve("journal");
-        rig = new KeptRig(path);
+        fixture = new KeptFixture(path);
     }
 
     @AfterEach
     void close() {
-        rig.close();
+        fixture.close();
     }
 
     @Test
@@ -64,7 +64,7 @@ class KeptRecordsTest {
         final Random random = new Random(1);
         final List<Resource> resources = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            resources.add(i < 12 ? rig.open().trim(0) : rig.open());
+            resources.add(i < 12 ? fixture.open().trim(0) : fixture.open());
         }
         final Set<KeptList.Item> written = new HashSet<>();
         for (int round = 0; round < 25; round++) {
@@ -78,10 +78,10 @@ class KeptRecordsTest {
                     resource.delete();
                 }
             }
-            rig.retain();
-            rig.assertKept(path);
-            final KeptList list = KeptRig.list(path);
-            assertTrue(list.length() <= rig.liveLength() * 1.1 + (100 << 10), list + " live=" + rig.liveLength());
+            fixture.retain();
+            fixture.assertKept(path);
+            final KeptList list = KeptFixture.list(path);
+            assertTrue(list.length() <= fixture.liveLength() * 1.1 + (100 << 10), list + " live=" + fixture.liveLength());
             assertTrue(list.items().size() <= 32, list::toString);
             assertNoGarbage(path);
             written.addAll(list.items());
@@ -93,37 +93,37 @@ class KeptRecordsTest {
     @Test
     void smallSurvivorsOfManySegmentsShareOneFile() {
         for (int i = 0; i < 12; i++) {
-            rig.open().write(1, 6);
-            rig.retain();
+            fixture.open().write(1, 6);
+            fixture.retain();
         }
-        rig.assertKept(path);
-        assertEquals(1, KeptRig.list(path).items().size());
-        assertFalse(new JournalDirectory(path).segments(1).contains(rig.journal.segment() - 1));
+        fixture.assertKept(path);
+        assertEquals(1, KeptFixture.list(path).items().size());
+        assertFalse(new JournalDirectory(path).segments(1).contains(fixture.journal.segment() - 1));
     }
 
     @Test
     void aLargeResourceIsReadAcrossFilesAndBatchesThatTheySplit() {
-        final Resource large = rig.open().trim(0);
+        final Resource large = fixture.open().trim(0);
         for (int i = 0; i < 12; i++) {
             large.write(900, 1000);
         }
-        rig.retain();
-        assertTrue(KeptRig.list(path).items().size() > 1);
-        rig.assertKept(path);
+        fixture.retain();
+        assertTrue(KeptFixture.list(path).items().size() > 1);
+        fixture.assertKept(path);
     }
 
     @Test
     void theLastRecordOfABatchIsNoFirstOffsetAndNeitherIsARecordBeforeAHole() {
-        final Resource batched = rig.open().write(3, 10);
-        final Resource single = rig.open().write(1, 10).write(1, 10);
-        rig.open().trim(0).write(10, 60_000);
-        rig.retain();
-        try (KeptRecords kept = rig.openKept(path)) {
+        final Resource batched = fixture.open().write(3, 10);
+        final Resource single = fixture.open().write(1, 10).write(1, 10);
+        fixture.open().trim(0).write(10, 60_000);
+        fixture.retain();
+        try (KeptRecords kept = fixture.openKept(path)) {
             assertEquals(3, batched.offsetFirst(kept));
             assertEquals(1, single.offsetFirst(kept));
             single.write(1, 10).write(1, 10);
             assertFalse(kept.refresh());
-            rig.retain();
+            fixture.retain();
             assertTrue(kept.refresh());
             assertTrue(kept.read(single.handle, single.incarnation(), 1, new RecordView()), "not compacted yet");
             assertEquals(3, single.offsetFirst(kept));
@@ -132,14 +132,14 @@ class KeptRecordsTest {
 
     @Test
     void aTrimCountsOnlyOnceACheckpointHasIt() {
-        final Resource resource = rig.open().trim(0).write(10, 10_000);
-        rig.nextSegment();
-        rig.checkpoint();
+        final Resource resource = fixture.open().trim(0).write(10, 10_000);
+        fixture.nextSegment();
+        fixture.checkpoint();
         resource.trim(9);
         retention(step -> {}).keepFrom(Long.MAX_VALUE);
-        try (KeptRecords kept = rig.openKept(path)) {
+        try (KeptRecords kept = fixture.openKept(path)) {
             assertTrue(kept.read(resource.handle, resource.incarnation(), 0, new RecordView()));
-            rig.retain();
+            fixture.retain();
             assertTrue(kept.read(resource.handle, resource.incarnation(), 0, new RecordView()), "until it refreshes");
             kept.refresh();
             assertFalse(kept.read(resource.handle, resource.incarnation(), 8, new RecordView()));
@@ -148,27 +148,27 @@ class KeptRecordsTest {
 
     @Test
     void aMemberDoesNotRewindToBeforeATrimOnWhichRetentionHasActed() {
-        final Resource resource = rig.open().trim(0).write(10, 60_000);
-        rig.retain();
-        final long untrimmed = rig.journal.position();
+        final Resource resource = fixture.open().trim(0).write(10, 60_000);
+        fixture.retain();
+        final long untrimmed = fixture.journal.position();
         resource.trim(9);
-        rig.checkpoint();
+        fixture.checkpoint();
         JournalRewind.to(copy("before"), untrimmed);
 
         new JournalRetention(path).keepFrom(1);
         final Path after = copy("after");
         assertThrows(JournalCorruptException.class, () -> JournalRewind.to(after, untrimmed));
-        JournalRewind.to(after, rig.journal.position());
-        rig.assertKept(after);
+        JournalRewind.to(after, fixture.journal.position());
+        fixture.assertKept(after);
     }
 
     @Test
     void aMemberDoesNotRewindToALastRecordThatRetentionHasRemoved() {
-        final Resource resource = rig.open().write(1, 60_000);
-        rig.retain();
-        final long superseded = rig.journal.position();
+        final Resource resource = fixture.open().write(1, 60_000);
+        fixture.retain();
+        final long superseded = fixture.journal.position();
         resource.write(1, 10);
-        rig.checkpoint();
+        fixture.checkpoint();
         JournalRewind.to(copy("before"), superseded);
 
         new JournalRetention(path).keepFrom(1);
@@ -178,9 +178,9 @@ class KeptRecordsTest {
 
     @Test
     void retentionReadsNoResourcesUntilThereIsANewCheckpoint() throws IOException {
-        final Resource resource = rig.open().trim(0).write(10, 60_000);
-        rig.nextSegment();
-        rig.checkpoint();
+        final Resource resource = fixture.open().trim(0).write(10, 60_000);
+        fixture.nextSegment();
+        fixture.checkpoint();
         final JournalRetention retention = new JournalRetention(path);
         retention.keepFrom(Long.MAX_VALUE);
         final Path lock = new KeptDirectory(new JournalDirectory(path)).lock();
@@ -189,35 +189,35 @@ class KeptRecordsTest {
         assertFalse(Files.exists(lock));
 
         resource.trim(10);
-        rig.checkpoint();
+        fixture.checkpoint();
         retention.keepFrom(Long.MAX_VALUE);
-        assertTrue(KeptRig.list(path).length() < 2 * 60_000 + 1000);
+        assertTrue(KeptFixture.list(path).length() < 2 * 60_000 + 1000);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FILE_STARTED", "PREPARED", "CHECKED"})
     void aMarkDuringRetentionProtectsAllThatItsReaderSees(final Step at) {
-        final Resource resource = rig.open().write(1, 10).write(1, 10).write(1, 10);
-        rig.nextSegment();
-        rig.checkpoint();
+        final Resource resource = fixture.open().write(1, 10).write(1, 10).write(1, 10);
+        fixture.nextSegment();
+        fixture.checkpoint();
         assertTrue(retention(markOnce(resource, at)).keepFrom(Long.MAX_VALUE).segments() > 0);
-        rig.assertKept(path);
+        fixture.assertKept(path);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"PREPARED", "CHECKED"})
     void aMarkDuringCompactionProtectsAFormerLastRecord(final Step at) {
-        final Resource resource = rig.open().write(1, 60_000);
-        rig.open().write(1, 10);
-        rig.retain();
+        final Resource resource = fixture.open().write(1, 60_000);
+        fixture.open().write(1, 10);
+        fixture.retain();
         resource.write(1, 10);
-        rig.checkpoint();
+        fixture.checkpoint();
         retention(markOnce(resource, at)).keepFrom(1);
-        try (KeptRecords kept = rig.openKept(path)) {
+        try (KeptRecords kept = fixture.openKept(path)) {
             assertTrue(kept.read(resource.handle, resource.incarnation(), 0, new RecordView()));
         }
-        rig.retain();
-        rig.assertKept(path);
+        fixture.retain();
+        fixture.assertKept(path);
     }
 
     /** Does what a take-over does. Its mark is not synced. */
@@ -226,7 +226,7 @@ class KeptRecordsTest {
         return step -> {
             if (step == at && !isMarked.getAndSet(true)) {
                 resource.trim(0);
-                try (KeptRecords kept = rig.openKept(path)) {
+                try (KeptRecords kept = fixture.openKept(path)) {
                     kept.protect();
                     assertEquals(0, resource.offsetFirst(kept));
                 }
@@ -236,11 +236,11 @@ class KeptRecordsTest {
 
     @Test
     void aReaderThatProtectsAfterTheCommitSeesIt() {
-        final Resource resource = rig.open().write(1, 10).write(1, 10);
-        rig.nextSegment();
-        rig.checkpoint();
+        final Resource resource = fixture.open().write(1, 10).write(1, 10);
+        fixture.nextSegment();
+        fixture.checkpoint();
         final List<Long> seen = new ArrayList<>();
-        try (KeptRecords kept = rig.openKept(path)) {
+        try (KeptRecords kept = fixture.openKept(path)) {
             retention(step -> {
                         if (step == Step.CHECKED) {
                             kept.refresh();
@@ -256,21 +256,21 @@ class KeptRecordsTest {
 
     @Test
     void aCrashAtAnyStepLosesNothingAndTheNextRunFinishes() throws IOException {
-        final Resource resource = rig.open().trim(0).write(10, 60_000);
+        final Resource resource = fixture.open().trim(0).write(10, 60_000);
         final List<Path> crashes = new ArrayList<>();
         final Consumer<Step> crash = step -> crashes.add(copy("crash-" + crashes.size() + "-" + step));
         resource.trim(7);
-        rig.retain();
+        fixture.retain();
         resource.write(10, 60_000).trim(9);
-        rig.nextSegment();
-        rig.checkpoint();
+        fixture.nextSegment();
+        fixture.checkpoint();
         retention(crash).keepFrom(Long.MAX_VALUE);
         assertEquals(2 * Step.values().length, crashes.size(), "a copy and a compaction");
         for (final Path crashed : crashes) {
-            rig.assertKept(crashed);
+            fixture.assertKept(crashed);
             new JournalRetention(crashed).keepFrom(Long.MAX_VALUE);
-            rig.assertKept(crashed);
-            assertEquals(KeptRig.list(path).length(), KeptRig.list(crashed).length(), crashed::toString);
+            fixture.assertKept(crashed);
+            assertEquals(KeptFixture.list(path).length(), KeptFixture.list(crashed).length(), crashed::toString);
             assertEquals(new JournalDirectory(path).segments(1), new JournalDirectory(crashed).segments(1));
             assertNoGarbage(crashed);
         }
@@ -278,9 +278,9 @@ class KeptRecordsTest {
 
     @Test
     void aSecondRetentionYieldsOrWaits() {
-        rig.open().trim(0).write(10, 100);
-        rig.nextSegment();
-        rig.checkpoint();
+        fixture.open().trim(0).write(10, 100);
+        fixture.nextSegment();
+        fixture.checkpoint();
         final List<CompletableFuture<JournalRetention.Removed>> waiting = new ArrayList<>();
         final JournalRetention.Removed removed = retention(step -> {
                     assertEquals(
@@ -295,15 +295,15 @@ class KeptRecordsTest {
         assertEquals(1, removed.segments());
         waiting.forEach(
                 other -> assertEquals(new JournalRetention.Removed(removed.positionFirst(), 0, 0), other.join()));
-        rig.assertKept(path);
+        fixture.assertKept(path);
     }
 
     @Test
     void damageAnywhereInTheKeptFilesIsFound() throws IOException {
-        rig.open().trim(0).write(2, 3);
-        rig.retain();
+        fixture.open().trim(0).write(2, 3);
+        fixture.retain();
         final KeptDirectory directory = new KeptDirectory(new JournalDirectory(path));
-        final KeptList list = KeptRig.list(path);
+        final KeptList list = KeptFixture.list(path);
         for (final Path file : List.of(directory.file(list.items().get(0).id()), list.path(directory))) {
             final byte[] bytes = Files.readAllBytes(file);
             for (int i = 0; i < bytes.length; i++) {
@@ -320,7 +320,7 @@ class KeptRecordsTest {
             assertThrows(JournalCorruptException.class, () -> backUp("backups"));
             Files.write(file, bytes);
         }
-        rig.assertKept(path);
+        fixture.assertKept(path);
         IoUtil.delete(list.path(directory).getParent().toFile(), false);
         assertEquals(
                 "the list of kept files is missing",
@@ -328,21 +328,21 @@ class KeptRecordsTest {
     }
 
     private void verifyKept() {
-        try (KeptRecords kept = rig.openKept(path)) {
+        try (KeptRecords kept = fixture.openKept(path)) {
             kept.verify(true);
         }
     }
 
     @Test
     void aMissingFileIsNeverTakenForTrimmedRecordsAndStopsNoRetention() throws IOException {
-        final Resource resource = rig.open().trim(0).write(2, 3);
-        rig.retain();
-        final KeptList.Item lost = KeptRig.list(path).items().get(0);
+        final Resource resource = fixture.open().trim(0).write(2, 3);
+        fixture.retain();
+        final KeptList.Item lost = KeptFixture.list(path).items().get(0);
         Files.delete(new KeptDirectory(new JournalDirectory(path)).file(lost.id()));
-        final long start = KeptRig.list(path).positionStart();
+        final long start = KeptFixture.list(path).positionStart();
         resource.write(1, 3);
-        rig.retain();
-        try (KeptRecords kept = rig.openKept(path)) {
+        fixture.retain();
+        try (KeptRecords kept = fixture.openKept(path)) {
             assertNotEquals(start, kept.positionStart());
             assertThrows(JournalCorruptException.class, () -> resource.offsetFirst(kept));
         }
@@ -351,11 +351,11 @@ class KeptRecordsTest {
 
     @Test
     void aBackupDuringRetentionAndCompactionRestoresAndImports() throws IOException {
-        final Resource resource = rig.open().trim(0).write(10, 60_000);
-        rig.retain();
+        final Resource resource = fixture.open().trim(0).write(10, 60_000);
+        fixture.retain();
         final Path first = backUp("backups");
         final String name = path.relativize(new KeptDirectory(new JournalDirectory(path))
-                        .file(KeptRig.list(path).items().get(0).id()))
+                        .file(KeptFixture.list(path).items().get(0).id()))
                 .toString();
         assertTrue(Files.isSameFile(first.resolve(name), backUp("backups").resolve(name)), "a hard link");
 
@@ -364,22 +364,22 @@ class KeptRecordsTest {
         new LiveCopy(path, new BackupFiles(copy, new FileCopy(bytes -> {}))).run(() -> {
             if (!isDisturbed.getAndSet(true)) {
                 resource.write(10, 60_000).trim(5);
-                rig.retain();
-                rig.retain();
+                fixture.retain();
+                fixture.retain();
             }
             return new JournalEndFinder(path).find();
         });
-        rig.assertKept(copy);
+        fixture.assertKept(copy);
         assertNoGarbage(copy);
 
         backUp("backups");
         final Path restored = temporary.resolve("restored");
-        JournalRestore.prepare(temporary.resolve("backups"), JournalRig.config(restored))
+        JournalRestore.prepare(temporary.resolve("backups"), JournalFixture.config(restored))
                 .run(new Floor(100), progress -> {});
-        rig.assertKept(restored);
+        fixture.assertKept(restored);
         final Path imported = temporary.resolve("imported");
-        JournalImport.run(restored, JournalRig.config(imported), Floor.NONE);
-        rig.assertKept(imported);
+        JournalImport.run(restored, JournalFixture.config(imported), Floor.NONE);
+        fixture.assertKept(imported);
     }
 
     private Path backUp(final String name) throws IOException {
@@ -403,7 +403,7 @@ class KeptRecordsTest {
     private static void assertNoGarbage(final Path journal) throws IOException {
         try (Stream<Path> kept = Files.list(journal.resolve(KeptDirectory.NAME));
                 Stream<Path> root = Files.list(journal)) {
-            assertEquals(KeptRig.list(journal).items().size() + 1, kept.count());
+            assertEquals(KeptFixture.list(journal).items().size() + 1, kept.count());
             assertEquals(
                     List.of(),
                     root.filter(file -> file.toString().endsWith(".new")).toList());

@@ -27,7 +27,7 @@ class ManySegmentsTest {
     private static final int LISTINGS_MAX = SEGMENTS / 2;
     private static final byte[] PAYLOAD = new byte[65_536];
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @TempDir
@@ -38,8 +38,8 @@ class ManySegmentsTest {
 
     @BeforeEach
     void addStrayFiles() throws IOException {
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
         }
         final JournalDirectory directory = new JournalDirectory(path);
         final Path stray = Files.createFile(directory.generation(1).resolve("stray"));
@@ -51,7 +51,7 @@ class ManySegmentsTest {
 
     @Test
     void readersAndTheStartListAGenerationOnlyAFewTimes() {
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture)) {
             while (journal.segment() < SEGMENTS) {
                 fillSegment(journal);
             }
@@ -61,7 +61,7 @@ class ManySegmentsTest {
         assertFewListings("time search", () -> TimeSearch.find(path, Instant.EPOCH, Instant.MAX));
         assertFewListings(
                 "repair", () -> assertNull(new JournalRepair(path).look().damage()));
-        assertFewListings("start", () -> JournalRig.open(path).close());
+        assertFewListings("start", () -> JournalFixture.open(path).close());
         assertFewListings(
                 "retention",
                 () -> assertEquals(
@@ -72,7 +72,7 @@ class ManySegmentsTest {
     @Test
     void aFollowerDoesNotListAtEachEndThatItReaches() {
         final CachedNanoClock clock = new CachedNanoClock();
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig);
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture);
                 JournalReader reader = Replay.of(path).open(clock)) {
             long bytes = 0;
             while (journal.segment() < SEGMENTS) {
@@ -88,7 +88,7 @@ class ManySegmentsTest {
     @Test
     void aFollowerThatWaitsDoesNotList() {
         final CachedNanoClock clock = new CachedNanoClock();
-        try (Journal journal = Journal.resume(JournalRig.config(path), rig);
+        try (Journal journal = Journal.resume(JournalFixture.config(path), fixture);
                 JournalReader reader = Replay.of(path).open(clock)) {
             fillSegment(journal);
             journal.tend(System.nanoTime());
@@ -106,7 +106,7 @@ class ManySegmentsTest {
     private void fillSegment(final Journal journal) {
         final int segment = journal.segment();
         while (journal.segment() == segment) {
-            rig.writeBytes(journal, 0, 7, ++sequence, PAYLOAD);
+            fixture.writeBytes(journal, 0, 7, ++sequence, PAYLOAD);
         }
     }
 

@@ -34,7 +34,7 @@ class PinnedSegmentsTest {
     private static final long TOKEN = 20;
     private static final long INCARNATION = 999;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path path;
@@ -47,11 +47,11 @@ class PinnedSegmentsTest {
     void startMember() throws IOException {
         DirectoryText.restore(Files.readAllLines(GOLDEN), path);
         directory = new JournalDirectory(path);
-        journal = Journal.resume(JournalRig.config(path), rig);
-        rig.raise(journal, LOG, "log", TOKEN);
-        rig.raise(journal, BUSY, "busy", TOKEN);
-        rig.write(journal, LOG, TOKEN, 1, "a");
-        rig.write(journal, LOG, TOKEN, 2, "b");
+        journal = Journal.resume(JournalFixture.config(path), fixture);
+        fixture.raise(journal, LOG, "log", TOKEN);
+        fixture.raise(journal, BUSY, "busy", TOKEN);
+        fixture.write(journal, LOG, TOKEN, 1, "a");
+        fixture.write(journal, LOG, TOKEN, 2, "b");
     }
 
     @AfterEach
@@ -67,13 +67,13 @@ class PinnedSegmentsTest {
         retain();
         assertTrue(segments().contains(pinned));
         assertFalse(segments().contains(pinned + 1));
-        assertEquals(List.of(), KeptRig.list(path).items());
+        assertEquals(List.of(), KeptFixture.list(path).items());
         assertNull(JournalVerifier.verify(path).violation());
 
         assign(LOG, 1, 7, INCARNATION);
         assign(RecordView.NO_HANDLE, 0, 0, 0);
         journal.appender().appendTrimmed(LOG, TOKEN, 0);
-        rig.write(journal, LOG, TOKEN, 3, "c");
+        fixture.write(journal, LOG, TOKEN, 3, "c");
         nextSegment();
         checkpoint();
         final JournalRetention.Removed predicted = JournalRetention.dryRun(path).keepFrom(Long.MAX_VALUE);
@@ -97,13 +97,13 @@ class PinnedSegmentsTest {
     @Test
     void recordsBeforeAndBetweenAssignmentsAreKeptUnderTheFinalOffsets() {
         assign(LOG, 0, 50, 888);
-        rig.write(journal, LOG, TOKEN, 3, "c");
+        fixture.write(journal, LOG, TOKEN, 3, "c");
         nextSegment();
         nextSegment();
         assign(LOG, 1, 5, INCARNATION);
         assign(RecordView.NO_HANDLE, 0, 0, 0);
         journal.appender().appendTrimmed(LOG, TOKEN, 0);
-        rig.write(journal, LOG, TOKEN, 4, "d");
+        fixture.write(journal, LOG, TOKEN, 4, "d");
         nextSegment();
         checkpoint();
         final JournalRetention retention = new JournalRetention(path);
@@ -117,9 +117,9 @@ class PinnedSegmentsTest {
     void aLaterMarkNeedsNoSecondReplayToFindItsAssignment() throws IOException {
         final int late = BUSY + 1;
         nextSegment();
-        rig.raise(journal, late, "late", TOKEN);
-        rig.write(journal, late, TOKEN, 1, "x");
-        rig.write(journal, late, TOKEN, 2, "y");
+        fixture.raise(journal, late, "late", TOKEN);
+        fixture.write(journal, late, TOKEN, 1, "x");
+        fixture.write(journal, late, TOKEN, 2, "y");
         final long afterLate = journal.position();
         nextSegment();
         final long second = journal.position();
@@ -184,7 +184,7 @@ class PinnedSegmentsTest {
             for (long offset = kept.offsetFirst(handle, INCARNATION, offsetTrimmed, offsetEnd);
                     kept.read(handle, INCARNATION, offset, record);
                     offset++) {
-                records.add(offset + " " + JournalRig.text(record.bytes()));
+                records.add(offset + " " + JournalFixture.text(record.bytes()));
             }
         }
         return records;
@@ -203,9 +203,9 @@ class PinnedSegmentsTest {
 
     private void nextSegment() {
         for (final int segment = journal.segment(); journal.segment() == segment; ) {
-            rig.writeBytes(journal, BUSY, TOKEN, ++sequence, new byte[60_000]);
+            fixture.writeBytes(journal, BUSY, TOKEN, ++sequence, new byte[60_000]);
         }
-        rig.write(journal, BUSY, TOKEN, ++sequence, "last");
+        fixture.write(journal, BUSY, TOKEN, ++sequence, "last");
     }
 
     private void checkpoint() {

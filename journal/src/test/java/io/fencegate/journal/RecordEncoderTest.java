@@ -1,6 +1,6 @@
 package io.fencegate.journal;
 
-import static io.fencegate.journal.JournalRig.utf8;
+import static io.fencegate.journal.JournalFixture.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -40,7 +40,7 @@ class RecordEncoderTest {
         assertEquals(92, decode(encoder.encodeFenceRaised(fence("orders", "h\u00e9:1", "bob"))));
         assertEquals(
                 List.of("orders", "h\u00e9:1", "bob"),
-                List.of(JournalRig.text(record.bytes()), record.label(), record.principal()));
+                List.of(JournalFixture.text(record.bytes()), record.label(), record.principal()));
         assertEquals(
                 List.of(9L, 8L, 7L, 11L, 12L, 13L),
                 List.of(
@@ -55,7 +55,7 @@ class RecordEncoderTest {
 
         assertEquals(75, decode(encoder.encodeAccepted(4, 11, 2, 99, utf8("hello"), 1, 3)));
         assertEquals(
-                List.of("ell", "", ""), List.of(JournalRig.text(record.bytes()), record.label(), record.principal()));
+                List.of("ell", "", ""), List.of(JournalFixture.text(record.bytes()), record.label(), record.principal()));
         assertEquals(List.of(4, 99), List.of(record.handle(), record.payloadCrc()));
     }
 

@@ -26,26 +26,26 @@ class ReplayTest {
     @TempDir
     Path directory;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     /** Two generations; positions 1 to 12. */
     private void makeAJournal() {
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             journal.appender().timestampNs(10 * SECOND_NS);
             refuse(journal, "orders", 9);
-            rig.raise(journal, 0, "orders", 11);
-            rig.write(journal, 0, 11, 1, "one");
+            fixture.raise(journal, 0, "orders", 11);
+            fixture.write(journal, 0, 11, 1, "one");
             journal.appender().timestampNs(20 * SECOND_NS);
-            rig.raise(journal, 1, "stock", 12);
-            rig.write(journal, 1, 12, 1, "two");
+            fixture.raise(journal, 1, "stock", 12);
+            fixture.write(journal, 1, 12, 1, "two");
         }
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             journal.appender().timestampNs(30 * SECOND_NS);
-            rig.write(journal, 0, 11, 2, "three");
-            rig.raise(journal, 0, "orders", 13);
+            fixture.write(journal, 0, 11, 2, "three");
+            fixture.raise(journal, 0, "orders", 13);
             journal.appender()
                     .appendRefused(new Refusal().request(21, 11, 3, 77).resource(0, 13));
-            rig.write(journal, 0, 13, 1, "four");
+            fixture.write(journal, 0, 13, 1, "four");
             refuse(journal, "nowhere", 14);
             journal.sync();
         }
@@ -135,7 +135,7 @@ class ReplayTest {
         makeAJournal();
         final JournalHash hash = JournalHash.of(directory, 2, 9, false);
         assertEquals(hash, JournalHash.parse(hash.toString()));
-        try (Journal journal = JournalRig.open(directory)) {
+        try (Journal journal = JournalFixture.open(directory)) {
             assertEquals(hash, JournalHash.of(directory, 2, 9, false));
             assertEquals(13, journal.appender().position());
         }

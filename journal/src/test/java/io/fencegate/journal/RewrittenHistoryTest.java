@@ -25,16 +25,16 @@ class RewrittenHistoryTest {
     @TempDir
     Path temporary;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private Path path;
 
     @BeforeEach
     void write() {
         path = temporary.resolve("journal");
-        try (Journal journal = rig.openTold(path)) {
-            rig.raise(journal, 0, "orders", 11);
+        try (Journal journal = fixture.openTold(path)) {
+            fixture.raise(journal, 0, "orders", 11);
             for (int i = 1; i <= 8; i++) {
-                rig.write(journal, 0, 11, i, "payload " + i);
+                fixture.write(journal, 0, 11, i, "payload " + i);
             }
         }
     }
@@ -53,8 +53,8 @@ class RewrittenHistoryTest {
         try (JournalReader reader = Replay.of(path).open(clock)) {
             assertEquals(10, readAll(reader));
             new JournalRepair(path).cutAt(7);
-            try (Journal again = rig.openTold(path)) {
-                rig.raise(again, 0, "orders", 12);
+            try (Journal again = fixture.openTold(path)) {
+                fixture.raise(again, 0, "orders", 12);
                 clock.update(clock.nanoTime() + TimeUnit.SECONDS.toNanos(2));
                 final JournalCorruptException told = assertThrows(JournalCorruptException.class, () -> readAll(reader));
                 assertTrue(told.getMessage().contains("history was rewritten"), told.getMessage());
@@ -71,8 +71,8 @@ class RewrittenHistoryTest {
             mark = reader.mark();
         }
         new JournalRepair(path).cutAt(7);
-        try (Journal again = rig.openTold(path)) {
-            rig.write(again, 0, 11, 5, "other");
+        try (Journal again = fixture.openTold(path)) {
+            fixture.write(again, 0, 11, 5, "other");
         }
         try (JournalReader reader = Replay.of(path).after(mark).open()) {
             assertThrows(JournalCorruptException.class, () -> readAll(reader));
@@ -84,10 +84,10 @@ class RewrittenHistoryTest {
         final Path lost = temporary.resolve("lost");
         final long positionLast;
         final long synced;
-        try (Journal journal = rig.openTold(path)) {
+        try (Journal journal = fixture.openTold(path)) {
             synced = journal.sync();
             for (int i = 9; journal.segment() < 3 || i % 100 != 0; i++) {
-                rig.write(journal, 0, 11, i, "x".repeat(1000) + i);
+                fixture.write(journal, 0, 11, i, "x".repeat(1000) + i);
             }
             positionLast = journal.position();
             JournalFloorTest.copy(path, lost);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StockTailerTest {
     private static final int PAGE_LENGTH = 4096;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
 
     @TempDir
     private Path path;
@@ -35,10 +35,10 @@ class StockTailerTest {
     @ValueSource(ints = {100, 65_536})
     void holesThatADefaultTailerAddsAreNotHistory(final int zeros) throws IOException {
         final JournalDirectory directory = new JournalDirectory(path);
-        try (Journal journal = JournalRig.open(path)) {
-            rig.raise(journal, 0, "orders", 7);
+        try (Journal journal = JournalFixture.open(path)) {
+            fixture.raise(journal, 0, "orders", 7);
             for (int sequence = 1; journal.segment() < 3; sequence++) {
-                rig.writeBytes(journal, 0, 7, sequence, new byte[zeros]);
+                fixture.writeBytes(journal, 0, 7, sequence, new byte[zeros]);
             }
             journal.tend(0);
             assertEquals(1, journal.seal());
@@ -78,12 +78,12 @@ class StockTailerTest {
     @ParameterizedTest
     @ValueSource(ints = {-4, 0, 4})
     void aReadOnlyTailerSurvivesSealingAtAnyEnd(final int skew) throws IOException {
-        try (Journal journal = JournalRig.open(path);
+        try (Journal journal = JournalFixture.open(path);
                 ChronicleQueue queue = readOnlyQueue();
                 ExcerptTailer tailer = queue.createTailer()) {
             final long end = writeUpToPageEnd(journal, skew);
             for (int sequence = 3; journal.segment() == 1; sequence++) {
-                rig.writeBytes(journal, 0, 7, sequence, new byte[PAGE_LENGTH - overhead()]);
+                fixture.writeBytes(journal, 0, 7, sequence, new byte[PAGE_LENGTH - overhead()]);
             }
             final int documents = readAll(tailer);
 
@@ -102,19 +102,19 @@ class StockTailerTest {
     @Test
     void aMembersRestartKeepsTheTerminator() throws IOException {
         final long end;
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             end = writeUpToPageEnd(journal, 0);
         }
-        Journal.resume(JournalRig.config(path), rig).close();
+        Journal.resume(JournalFixture.config(path), fixture).close();
         assertTerminated(end);
     }
 
     @Test
     void aRepairKeepsTheTerminator() throws IOException {
         final long end;
-        try (Journal journal = JournalRig.open(path)) {
+        try (Journal journal = JournalFixture.open(path)) {
             end = writeUpToPageEnd(journal, 0);
-            rig.write(journal, 0, 7, 3, "removed");
+            fixture.write(journal, 0, 7, 3, "removed");
         }
         new JournalRepair(path).cutAt(5);
         assertTerminated(end);
@@ -123,16 +123,16 @@ class StockTailerTest {
 
     @Test
     void aTailerSeesABatchOnlyWhenItIsWhole() {
-        try (Journal journal = JournalRig.open(path);
+        try (Journal journal = JournalFixture.open(path);
                 ChronicleQueue queue = readOnlyQueue();
                 ExcerptTailer tailer = queue.createTailer()) {
-            rig.raise(journal, 0, "orders", 7);
+            fixture.raise(journal, 0, "orders", 7);
             assertEquals(3, readAll(tailer));
             final byte[] payload = new byte[64 << 10];
-            rig.beginBatch(journal, 3, payload.length);
+            fixture.beginBatch(journal, 3, payload.length);
             for (int sequence = 1; sequence <= 3; sequence++) {
                 assertEquals(0, readAll(tailer));
-                rig.inBatch(journal, 0, 7, sequence, payload);
+                fixture.inBatch(journal, 0, 7, sequence, payload);
             }
             assertEquals(3, readAll(tailer));
             journal.appender().appendTrimmed(0, 7, 1);
@@ -141,11 +141,11 @@ class StockTailerTest {
     }
 
     private long writeUpToPageEnd(final Journal journal, final int skew) {
-        rig.raise(journal, 0, "orders", 7);
-        rig.write(journal, 0, 7, 1, "");
+        fixture.raise(journal, 0, "orders", 7);
+        fixture.write(journal, 0, 7, 1, "");
         final long offset = SegmentLocator.offset(journal.appender().lastLocator()) + 2L * overhead();
         final int length = Math.floorMod(skew - offset, PAGE_LENGTH);
-        rig.writeBytes(journal, 0, 7, 2, new byte[length]);
+        fixture.writeBytes(journal, 0, 7, 2, new byte[length]);
         return offset + length;
     }
 

@@ -1,6 +1,6 @@
 package io.fencegate.journal;
 
-import static io.fencegate.journal.JournalRig.utf8;
+import static io.fencegate.journal.JournalFixture.utf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +36,7 @@ class TrimmedRecordsTest implements IndexListener {
     @TempDir
     Path root;
 
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final List<Write> writes = new ArrayList<>();
     private Path directory;
     private Journal journal;
@@ -47,12 +47,12 @@ class TrimmedRecordsTest implements IndexListener {
     void start() {
         directory = root.resolve("journal");
         open();
-        rig.raise(journal, 0, "ledger", TOKEN);
+        fixture.raise(journal, 0, "ledger", TOKEN);
         journal.appender().appendTrimmed(0, TOKEN, 0);
     }
 
     private void open() {
-        journal = JournalRig.open(directory);
+        journal = JournalFixture.open(directory);
         index = new JournalIndex(journal, directory, 0, this);
     }
 
@@ -69,7 +69,7 @@ class TrimmedRecordsTest implements IndexListener {
         final Random random = new Random(seed);
         for (int round = 0; round < 12; round++) {
             if (round == 5) {
-                rig.delete(journal, 0, TOKEN, ++sequence);
+                fixture.delete(journal, 0, TOKEN, ++sequence);
                 writes.clear();
             }
             for (int run = 0; run < 4; run++) {
@@ -99,7 +99,7 @@ class TrimmedRecordsTest implements IndexListener {
         final List<Path> children = List.of(root.resolve("0"), root.resolve("1"));
         try (JournalSplit split = JournalSplit.lock(directory)) {
             split.write(
-                    children.stream().map(JournalRig::config).toList(),
+                    children.stream().map(JournalFixture::config).toList(),
                     new JournalSplit.Rules(name -> 1, seal -> false),
                     Floor.NONE,
                     step -> {});
@@ -126,7 +126,7 @@ class TrimmedRecordsTest implements IndexListener {
             while (journal.seal() > 0) {}
             journal.tend(System.nanoTime());
             journal.appender().beginBatch(1, payload.length, isChunk ? RecordView.FLAG_CHUNK : 0);
-            writes.add(new Write(journal.generation(), rig.inBatch(journal, 0, TOKEN, ++sequence, payload), isChunk));
+            writes.add(new Write(journal.generation(), fixture.inBatch(journal, 0, TOKEN, ++sequence, payload), isChunk));
         }
     }
 

@@ -23,7 +23,7 @@ class WriterLockTest {
 
     @Test
     void stopsWhenTheLockFileIsRemoved() throws IOException {
-        final Journal journal = JournalRig.open(temporary.resolve("journal"));
+        final Journal journal = JournalFixture.open(temporary.resolve("journal"));
         journal.tend(SECOND_NS);
         Files.delete(temporary.resolve("journal/writer.lock"));
         assertLost(journal, "removed");
@@ -32,7 +32,7 @@ class WriterLockTest {
     @Test
     void stopsWhenACopyTakesItsPlace() throws IOException {
         final Path lock = temporary.resolve("journal/writer.lock");
-        final Journal journal = JournalRig.open(temporary.resolve("journal"));
+        final Journal journal = JournalFixture.open(temporary.resolve("journal"));
         journal.tend(SECOND_NS);
         // As rsync does it.
         Files.move(Files.copy(lock, temporary.resolve("journal/.writer.lock.new")), lock, REPLACE_EXISTING);

@@ -46,18 +46,18 @@ final class FenceScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> theTableOffTheHeapKeepsTheLaw() {
-        return stories().map(story -> DynamicTest.dynamicTest(nameOf(story), () -> tell(story, OFF_HEAP)));
+        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, OFF_HEAP)));
     }
 
     @TestFactory
     Stream<DynamicTest> theTwinKeepsTheLaw() {
-        return stories().map(story -> DynamicTest.dynamicTest(nameOf(story), () -> tell(story, MapFenceTable::new)));
+        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, MapFenceTable::new)));
     }
 
     @Test
     void theStoriesReachEveryRowOfTheLaw() {
         final Set<String> reached = new TreeSet<>();
-        stories().forEach(story -> reached.addAll(tell(story, OFF_HEAP)));
+        scenarios().forEach(scenario -> reached.addAll(tell(scenario, OFF_HEAP)));
 
         final Set<String> missing = new TreeSet<>(ROWS);
         missing.removeAll(reached);
@@ -84,19 +84,19 @@ final class FenceScenarioTest {
         }
     }
 
-    private static Set<String> tell(final Path story, final FenceTableFactory factory) {
-        try (ScenarioRunner runner = new ScenarioRunner(nameOf(story), factory)) {
-            return runner.run(Files.readAllLines(story));
+    private static Set<String> tell(final Path scenario, final FenceTableFactory factory) {
+        try (ScenarioRunner runner = new ScenarioRunner(nameOf(scenario), factory)) {
+            return runner.run(Files.readAllLines(scenario));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
     }
 
-    private static String nameOf(final Path story) {
-        return story.getFileName().toString();
+    private static String nameOf(final Path scenario) {
+        return scenario.getFileName().toString();
     }
 
-    private static Stream<Path> stories() {
+    private static Stream<Path> scenarios() {
         return ScenarioFiles.in("/scenarios");
     }
 }

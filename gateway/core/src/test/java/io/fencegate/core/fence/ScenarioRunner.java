@@ -33,14 +33,14 @@ final class ScenarioRunner implements AutoCloseable {
     private static final int NAMES_DEFAULT = 256;
     private static final int PAYLOAD_DEFAULT = 64;
 
-    private final String story;
+    private final String scenario;
     private final FenceTableFactory factory;
     private final Set<String> reached = new TreeSet<>();
     private PaperGateway gateway;
     private String place;
 
-    ScenarioRunner(final String story, final FenceTableFactory factory) {
-        this.story = story;
+    ScenarioRunner(final String scenario, final FenceTableFactory factory) {
+        this.scenario = scenario;
         this.factory = factory;
         gateway = new PaperGateway(factory, RESOURCES_DEFAULT, NAMES_DEFAULT, PAYLOAD_DEFAULT);
     }
@@ -48,7 +48,7 @@ final class ScenarioRunner implements AutoCloseable {
     /** Runs all lines; returns what was reached, as {@code "step VERDICT"}. */
     Set<String> run(final List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
-            place = story + ":" + (i + 1) + ": " + lines.get(i);
+            place = scenario + ":" + (i + 1) + ": " + lines.get(i);
             final String line = lines.get(i).replaceFirst("(^|\\s)#\\s.*$", "").strip();
             if (!line.isEmpty()) {
                 runLine(line);

@@ -17,7 +17,7 @@ class CrowdedAnswersTest {
     private static final int REQUESTS = LeaseLimits.DEFAULT.answersPerClient();
     private static final int ANSWERS_MAX = 300_000;
 
-    private final AnswerLog log = new AnswerLog();
+    private final ResponseLog log = new ResponseLog();
     private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), new TokenSequence(), log, log);
     private final UnsafeBuffer name = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
 

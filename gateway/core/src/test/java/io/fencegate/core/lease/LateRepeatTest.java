@@ -32,7 +32,7 @@ final class LateRepeatTest {
     private static final int SHARED = 2;
     private static final LeaseLimits LIMITS = new LeaseLimits(3, 4, 8, 6, 1, 1, 2, 3_000);
 
-    private final AnswerLog log = new AnswerLog();
+    private final ResponseLog log = new ResponseLog();
     private final LeaseSafety safety = new LeaseSafety();
     private final List<Told> told = new ArrayList<>();
     private final long[] requestIds = new long[CLIENTS + SHARED];
@@ -159,12 +159,12 @@ final class LateRepeatTest {
                         if (method.getName().equals("onLease")) {
                             last.add(new Held((Long) told[0], (Long) told[1], (Long) told[3], new ArrayList<>()));
                             final String name =
-                                    AnswerLog.text((DirectBuffer) told[4], (Integer) told[5], (Integer) told[6]);
+                                    ResponseLog.text((DirectBuffer) told[4], (Integer) told[5], (Integer) told[6]);
                             leases.put(name, last.get(last.size() - 1));
                         } else if (method.getName().equals("onWait")) {
                             last.get(last.size() - 1)
                                     .queue
-                                    .add(AnswerLog.describe((DecodedCommand) told[0]) + " until " + told[1]);
+                                    .add(ResponseLog.describe((DecodedCommand) told[0]) + " until " + told[1]);
                         }
                         return null;
                     }));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class LeaseMachineStateTest {
     private static final UnsafeBuffer ORDERS = new UnsafeBuffer(new byte[] {'o', 'r', 'd', 'e', 'r', 's'});
 
-    private final AnswerLog log = new AnswerLog();
+    private final ResponseLog log = new ResponseLog();
 
     @Test
     void aRestoredStateTellsTheSameAndAnswersTheSame() {

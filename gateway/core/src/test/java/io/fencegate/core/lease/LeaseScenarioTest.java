@@ -104,18 +104,18 @@ final class LeaseScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> theTableKeepsTheLaw() {
-        return stories().map(story -> DynamicTest.dynamicTest(nameOf(story), () -> tell(story, TableLaw::new)));
+        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, ShippedLeaseTable::new)));
     }
 
     @TestFactory
     Stream<DynamicTest> theTwinKeepsTheLaw() {
-        return stories().map(story -> DynamicTest.dynamicTest(nameOf(story), () -> tell(story, PlainLeaseTable::new)));
+        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, PlainLeaseTable::new)));
     }
 
     @Test
     void theStoriesReachEveryRule() {
         final Set<String> missing = new TreeSet<>(RULES);
-        stories().forEach(story -> missing.removeAll(tell(story, TableLaw::new)));
+        scenarios().forEach(scenario -> missing.removeAll(tell(scenario, ShippedLeaseTable::new)));
 
         assertEquals(Set.of(), missing);
     }
@@ -135,22 +135,22 @@ final class LeaseScenarioTest {
     }
 
     private static void tell(final String line) {
-        new LeaseStory("lies", TableLaw::new).run(List.of(line));
+        new LeaseScenario("lies", ShippedLeaseTable::new).run(List.of(line));
     }
 
-    private static Set<String> tell(final Path story, final BiFunction<LeaseLimits, AnswerLog, LeaseLaw> maker) {
+    private static Set<String> tell(final Path scenario, final BiFunction<LeaseLimits, ResponseLog, LeaseRules> maker) {
         try {
-            return new LeaseStory(nameOf(story), maker).run(Files.readAllLines(story));
+            return new LeaseScenario(nameOf(scenario), maker).run(Files.readAllLines(scenario));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
     }
 
-    private static String nameOf(final Path story) {
-        return story.getFileName().toString();
+    private static String nameOf(final Path scenario) {
+        return scenario.getFileName().toString();
     }
 
-    private static Stream<Path> stories() {
+    private static Stream<Path> scenarios() {
         return ScenarioFiles.in("/lease-scenarios");
     }
 }

@@ -50,13 +50,13 @@ final class LeaseTableDifferentialTest {
 
     private static final Principal[] PRINCIPALS = {Principal.ANONYMOUS, new Principal("alice"), new Principal("bob")};
 
-    private final AnswerLog tableLog = new AnswerLog();
-    private final AnswerLog twinLog = new AnswerLog();
+    private final ResponseLog tableLog = new ResponseLog();
+    private final ResponseLog twinLog = new ResponseLog();
     private final Set<String> reached = new TreeSet<>();
     private final List<Told> told = new ArrayList<>();
     private final long[] requestIds = new long[7];
     private Random random;
-    private TableLaw table;
+    private ShippedLeaseTable table;
     private PlainLeaseTable twin;
     private LeaseSafety safety;
     private long now;
@@ -99,7 +99,7 @@ final class LeaseTableDifferentialTest {
 
     private void begin() {
         final LeaseLimits limits = limits();
-        table = new TableLaw(limits, tableLog);
+        table = new ShippedLeaseTable(limits, tableLog);
         twin = new PlainLeaseTable(limits, twinLog);
         safety = new LeaseSafety();
         told.clear();
@@ -159,8 +159,8 @@ final class LeaseTableDifferentialTest {
 
     /** Some may do something, and nobody everything. */
     private void beginRules() {
-        for (final LeaseLaw law : List.of(table, twin)) {
-            law.access().bootstrap("root");
+        for (final LeaseRules rules : List.of(table, twin)) {
+            rules.access().bootstrap("root");
         }
         for (int i = 0; i < 8; i++) {
             changeRule(true, random.nextInt(3), i % 4 == 0 ? "" : NAMES[random.nextInt(5)], 1 + random.nextInt(7));
@@ -175,10 +175,10 @@ final class LeaseTableDifferentialTest {
 
     private String changeRule(final boolean isAllowed, final int who, final String prefix, final int rights) {
         final AccessRule rule = new AccessRule(new String[] {"*", "alice", "bob"}[who], prefix, rights);
-        for (final LeaseLaw law : List.of(table, twin)) {
+        for (final LeaseRules rules : List.of(table, twin)) {
             final AccessChange change =
-                    new AccessChange(99, law.access().revision(), law.access().revision(), isAllowed, rule);
-            assertNull(law.access().change(change, new Principal("root")));
+                    new AccessChange(99, rules.access().revision(), rules.access().revision(), isAllowed, rule);
+            assertNull(rules.access().change(change, new Principal("root")));
         }
         return "rule=" + rule + " allowed=" + isAllowed;
     }
@@ -186,10 +186,10 @@ final class LeaseTableDifferentialTest {
     private Object changeLimits() {
         final long clientId = random.nextInt(2);
         final LeaseLimits next = limits();
-        for (final LeaseLaw law : List.of(table, twin)) {
-            final long revision = law.limits().revision();
+        for (final LeaseRules rules : List.of(table, twin)) {
+            final long revision = rules.limits().revision();
             assertNull(
-                    law.limits().change(new LimitChange(clientId, revision, revision, LeaseLimit.all(next::valueOf))));
+                    rules.limits().change(new LimitChange(clientId, revision, revision, LeaseLimit.all(next::valueOf))));
         }
         return next;
     }
@@ -208,8 +208,8 @@ final class LeaseTableDifferentialTest {
 
     private String useUpSerials() {
         final long serial = Math.max(Token.SERIAL_MAX - 5, table.tokens().serial());
-        for (final LeaseLaw law : List.of(table, twin)) {
-            law.tokens().restore(law.tokens().termOffset(), term, serial);
+        for (final LeaseRules rules : List.of(table, twin)) {
+            rules.tokens().restore(rules.tokens().termOffset(), term, serial);
         }
         return "serials";
     }
@@ -221,7 +221,7 @@ final class LeaseTableDifferentialTest {
         table.describe(command, now);
         twin.describe(command, now);
         final LastEnd reported = table.lastEnd(command, now);
-        final Long endMs = twin.lastEndMs(AnswerLog.text(name, 0, name.capacity()));
+        final Long endMs = twin.lastEndMs(ResponseLog.text(name, 0, name.capacity()));
         assertTrue(endMs == null || reported.agoMs() <= now - endMs, "an end is hidden");
         if (reported.isExact()) {
             assertEquals(endMs, now - reported.agoMs());
@@ -236,17 +236,17 @@ final class LeaseTableDifferentialTest {
         final long session = random.nextInt(4);
         final Principal asking = principal(client);
         final String prefix = dice == 0 ? "a".repeat(129) : NAMES[random.nextInt(3)].substring(0, random.nextInt(2));
-        for (final LeaseLaw law : List.of(table, twin)) {
+        for (final LeaseRules rules : List.of(table, twin)) {
             if (dice == 7) {
-                law.endSession(session);
+                rules.endSession(session);
             } else if (dice > 4) {
-                law.unwatch(new DecodedCommand()
+                rules.unwatch(new DecodedCommand()
                         .from(client, request + 7)
                         .by(asking)
                         .waitRequestId(request));
             } else {
                 final UnsafeBuffer bytes = bytes(prefix);
-                law.watch(
+                rules.watch(
                         new DecodedCommand().from(client, request).by(asking).name(bytes, 0, bytes.capacity()),
                         session);
             }
@@ -267,15 +267,15 @@ final class LeaseTableDifferentialTest {
         return "list";
     }
 
-    private List<String> pageOf(final LeaseLaw law, final LeasePage page, final int room) {
+    private List<String> pageOf(final LeaseRules rules, final LeasePage page, final int room) {
         final List<String> shown = new ArrayList<>();
-        final DirectBuffer last = law.list(page, now, (holder, token, remainingMs, waiters, name, offset, length) -> {
+        final DirectBuffer last = rules.list(page, now, (holder, token, remainingMs, waiters, name, offset, length) -> {
             assertTrue(remainingMs > 0);
-            shown.add(AnswerLog.text(name, offset, length) + " " + holder + " " + token + " " + remainingMs + " "
+            shown.add(ResponseLog.text(name, offset, length) + " " + holder + " " + token + " " + remainingMs + " "
                     + waiters);
             return shown.size() <= room;
         });
-        shown.add("last=" + (last == null ? null : AnswerLog.text(last, 0, last.capacity())));
+        shown.add("last=" + (last == null ? null : ResponseLog.text(last, 0, last.capacity())));
         return shown;
     }
 
@@ -290,7 +290,7 @@ final class LeaseTableDifferentialTest {
                     page,
                     now,
                     (holder, token, left, waiters, name, at, length) ->
-                            shown.add(AnswerLog.text(name, at, length) + " " + token));
+                            shown.add(ResponseLog.text(name, at, length) + " " + token));
         }
         return shown;
     }
@@ -382,8 +382,8 @@ final class LeaseTableDifferentialTest {
             long waitRequestId,
             long proof) {
         /** Returns false where the client is another's, and nothing was told. */
-        boolean tell(final LeaseLaw law, final long now) {
-            if (!law.isOwner(principal, clientId)) {
+        boolean tell(final LeaseRules rules, final long now) {
+            if (!rules.isOwner(principal, clientId)) {
                 return false;
             }
             final UnsafeBuffer borrowed = bytes("xx" + name + "yy");
@@ -395,12 +395,12 @@ final class LeaseTableDifferentialTest {
                     .proven(proof, proof)
                     .name(borrowed, 2, borrowed.capacity() - 4);
             switch (kind) {
-                case ACQUIRE -> law.acquire(command, now);
-                case RENEW -> law.renew(command, now);
-                case RELEASE -> law.release(command, now);
-                case CANCEL_WAIT -> law.cancelWait(command, now);
-                case REVOKE -> law.revoke(command, now);
-                case RAISE_FLOOR, SET_FLOOR -> law.raiseFloor(kind, command, now);
+                case ACQUIRE -> rules.acquire(command, now);
+                case RENEW -> rules.renew(command, now);
+                case RELEASE -> rules.release(command, now);
+                case CANCEL_WAIT -> rules.cancelWait(command, now);
+                case REVOKE -> rules.revoke(command, now);
+                case RAISE_FLOOR, SET_FLOOR -> rules.raiseFloor(kind, command, now);
                 default -> throw new IllegalStateException(kind.toString());
             }
             borrowed.setMemory(0, borrowed.capacity(), (byte) '?');

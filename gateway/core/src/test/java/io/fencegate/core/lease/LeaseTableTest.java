@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** What stories in text cannot tell: wild values, bounds of work, and buffers that are only borrowed. */
 final class LeaseTableTest {
-    private final AnswerLog log = new AnswerLog();
+    private final ResponseLog log = new ResponseLog();
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log);
 

@@ -24,9 +24,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The twin of the lease table: slow and obvious, it looks through everything each time. */
-final class PlainLeaseTable implements LeaseLaw {
+final class PlainLeaseTable implements LeaseRules {
     private final LiveLimits limits;
-    private final AnswerLog answers;
+    private final ResponseLog answers;
     private final TokenSequence tokens = new TokenSequence();
     private final Map<String, Held> leases = new TreeMap<>();
     private final Map<Long, Caller> callers = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ final class PlainLeaseTable implements LeaseLaw {
     private long servedBesides;
     private long now;
 
-    PlainLeaseTable(final LeaseLimits limits, final AnswerLog answers) {
+    PlainLeaseTable(final LeaseLimits limits, final ResponseLog answers) {
         this.limits = new LiveLimits(limits);
         this.answers = answers;
         watches = new PlainWatches(this.limits, answers);
@@ -211,7 +211,7 @@ final class PlainLeaseTable implements LeaseLaw {
             refuse(command, LeaseVerdict.BAD_NAME);
             return;
         }
-        final String name = AnswerLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final String name = ResponseLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
         if (!mayDo(command.principal(), Right.WATCH, name)) {
             refuse(command, LeaseVerdict.NOT_ALLOWED);
             return;
@@ -233,7 +233,7 @@ final class PlainLeaseTable implements LeaseLaw {
 
     @Override
     public void watch(final DecodedCommand command, final long sessionId) {
-        final String prefix = AnswerLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final String prefix = ResponseLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
         if (prefix.length() <= 128 && !mayDo(command.principal(), Right.WATCH, prefix)) {
             watches.end(command, command.requestId());
             refuse(command, LeaseVerdict.NOT_ALLOWED);
@@ -268,7 +268,7 @@ final class PlainLeaseTable implements LeaseLaw {
             final UnsafeBuffer prefix = new UnsafeBuffer(rule.prefix().getBytes(StandardCharsets.UTF_8));
             may |= (rule.principal().equals("*") || rule.principal().equals(principal.name()))
                     && Right.of(rule.rights()).contains(right)
-                    && name.startsWith(AnswerLog.text(prefix, 0, prefix.capacity()));
+                    && name.startsWith(ResponseLog.text(prefix, 0, prefix.capacity()));
         }
         return may;
     }
@@ -301,8 +301,8 @@ final class PlainLeaseTable implements LeaseLaw {
 
     @Override
     public DirectBuffer list(final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
-        final String prefix = AnswerLog.text(page.prefix(), 0, page.prefix().capacity());
-        String last = AnswerLog.text(page.after(), 0, page.after().capacity());
+        final String prefix = ResponseLog.text(page.prefix(), 0, page.prefix().capacity());
+        String last = ResponseLog.text(page.after(), 0, page.after().capacity());
         int shown = 0;
         int looks = 0;
         for (final Held lease : leases.values()) {
@@ -343,7 +343,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public LeaseLaw snapshotAndRestore() {
+    public LeaseRules snapshotAndRestore() {
         return this;
     }
 
@@ -352,7 +352,7 @@ final class PlainLeaseTable implements LeaseLaw {
         if (flaw != null) {
             return refuse(command, flaw);
         }
-        final String name = AnswerLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final String name = ResponseLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
         final boolean mayDo = verb.equals("setFloor")
                 ? access.mayOperate(command.principal())
                 : mayDo(command.principal(), verb.equals("revoke") ? Right.REVOKE : Right.ACQUIRE, name);
@@ -371,7 +371,7 @@ final class PlainLeaseTable implements LeaseLaw {
             caller.forgotten = command.requestId() - limits.current().answersPerClient();
             callers.put(caller.id, caller);
         }
-        final String content = verb + " " + AnswerLog.describe(command);
+        final String content = verb + " " + ResponseLog.describe(command);
         final Asked first = caller.asked.get(command.requestId());
         final String unheard = verb + " " + content.split(" ")[1] + " unheard";
         if (first != null && !first.content.equals(content) && !first.content.equals(unheard)) {

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 /** Who watches what, for the twin of the lease table: slow and obvious, too. */
 final class PlainWatches {
     private final LiveLimits limits;
-    private final AnswerLog answers;
+    private final ResponseLog answers;
     private final List<Watcher> watchers = new ArrayList<>();
     private long revision;
     private long told;
 
-    PlainWatches(final LiveLimits limits, final AnswerLog answers) {
+    PlainWatches(final LiveLimits limits, final ResponseLog answers) {
         this.limits = limits;
         this.answers = answers;
     }
@@ -27,7 +27,7 @@ final class PlainWatches {
             refuse(command, LeaseVerdict.BAD_NAME);
             return;
         }
-        final String prefix = AnswerLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final String prefix = ResponseLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
         final Watcher known = watchers.stream()
                 .filter(watcher -> watcher.client == command.clientId() && watcher.request == command.requestId())
                 .findFirst()
@@ -83,7 +83,7 @@ final class PlainWatches {
                 answers.event(
                         watcher.client,
                         watcher.request,
-                        "revision=" + revision + " kind=" + kind + " token=" + AnswerLog.token(token) + " holder="
+                        "revision=" + revision + " kind=" + kind + " token=" + ResponseLog.token(token) + " holder="
                                 + holder + " remaining=" + remainingMs + " name=" + name);
             }
         }

@@ -42,7 +42,7 @@ final class StateText implements LeaseStateVisitor {
 
     @Override
     public void onWatch(final long number, final DecodedCommand command, final long sessionId) {
-        line("watch", number, AnswerLog.describe(command), command.principal(), sessionId);
+        line("watch", number, ResponseLog.describe(command), command.principal(), sessionId);
     }
 
     @Override
@@ -81,7 +81,7 @@ final class StateText implements LeaseStateVisitor {
             final long ttlMs,
             final long deadlineMs,
             final LeaseEnd end) {
-        line("answer", kind, AnswerLog.describe(command), verdict, holder, token, ttlMs, deadlineMs, end);
+        line("answer", kind, ResponseLog.describe(command), verdict, holder, token, ttlMs, deadlineMs, end);
     }
 
     @Override
@@ -93,12 +93,12 @@ final class StateText implements LeaseStateVisitor {
             final DirectBuffer name,
             final int offset,
             final int length) {
-        line("lease", holder, token, ttlMs, deadlineMs, AnswerLog.text(name, offset, length));
+        line("lease", holder, token, ttlMs, deadlineMs, ResponseLog.text(name, offset, length));
     }
 
     @Override
     public void onWait(final DecodedCommand acquire, final long deadlineMs, final long order) {
-        line("wait", AnswerLog.describe(acquire), deadlineMs, order);
+        line("wait", ResponseLog.describe(acquire), deadlineMs, order);
     }
 
     private void line(final Object... words) {

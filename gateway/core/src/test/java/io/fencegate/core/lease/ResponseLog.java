@@ -14,7 +14,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Writes every answer down as a line of text, in the order in which they were said. */
-final class AnswerLog implements LeaseResponseSink, WatchEventSink {
+final class ResponseLog implements LeaseResponseSink, WatchEventSink {
     private final List<String> lines = new ArrayList<>();
 
     /** What was said since it was asked last. */

@@ -14,31 +14,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes resources to a journal, remembers their records, and compares the kept files with them. */
-final class KeptRig implements AutoCloseable {
+final class KeptFixture implements AutoCloseable {
     /** More than a record takes in a kept file besides its payload. */
     private static final int RECORD_OVERHEAD = 112;
 
     final Path path;
     final Journal journal;
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final List<Resource> resources = new ArrayList<>();
     private final Resource filler;
 
     private record Written(long position, int length) {}
 
-    KeptRig(final Path path) {
-        this(JournalRig.config(path));
+    KeptFixture(final Path path) {
+        this(JournalFixture.config(path));
     }
 
-    KeptRig(final JournalConfig config) {
+    KeptFixture(final JournalConfig config) {
         path = config.directory();
-        journal = Journal.open(config, rig);
+        journal = Journal.open(config, fixture);
         filler = open();
     }
 
     Resource open() {
         final Resource resource = new Resource(resources.size());
-        rig.raise(journal, resource.handle, "resource-" + resource.handle, 1);
+        fixture.raise(journal, resource.handle, "resource-" + resource.handle, 1);
         resources.add(resource);
         return resource;
     }
@@ -110,8 +110,8 @@ final class KeptRig implements AutoCloseable {
         /** Writes one record, or an atomic batch. */
         Resource write(final int count, final int length) {
             final long last = count == 1
-                    ? rig.writeBytes(journal, handle, 1, sequence + 1, new byte[length])
-                    : rig.batch(journal, handle, 1, sequence + 1, count, new byte[length]);
+                    ? fixture.writeBytes(journal, handle, 1, sequence + 1, new byte[length])
+                    : fixture.batch(journal, handle, 1, sequence + 1, count, new byte[length]);
             sequence += count;
             for (long position = last - count + 1; position <= last; position++) {
                 records.add(new Written(position, length));
@@ -129,7 +129,7 @@ final class KeptRig implements AutoCloseable {
 
         void delete() {
             makeRoom();
-            rig.delete(journal, handle, 1, ++sequence);
+            fixture.delete(journal, handle, 1, ++sequence);
             records.clear();
             offsetTrimmed = 0;
         }

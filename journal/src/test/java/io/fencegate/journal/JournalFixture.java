@@ -14,7 +14,7 @@ import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What tests need around a journal: small files, readable appends, and a memory of what recovery told. */
-final class JournalRig implements RecoveryHandler {
+final class JournalFixture implements RecoveryHandler {
     private static final int SCRATCH_LENGTH = 64 << 10;
 
     final List<String> told = new ArrayList<>();
@@ -31,7 +31,7 @@ final class JournalRig implements RecoveryHandler {
     }
 
     static Journal open(final Path directory) {
-        return Journal.open(config(directory), new JournalRig());
+        return Journal.open(config(directory), new JournalFixture());
     }
 
     Journal openTold(final Path directory) {

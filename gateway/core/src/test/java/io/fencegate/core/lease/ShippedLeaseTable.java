@@ -16,12 +16,12 @@ import io.fencegate.core.lease.order.TokenSequence;
 import org.agrona.DirectBuffer;
 
 /** The lease table as a law; a snapshot is told to a new table, which must then tell the same. */
-final class TableLaw implements LeaseLaw {
+final class ShippedLeaseTable implements LeaseRules {
     private final LeaseLimits limits;
-    private final AnswerLog answers;
+    private final ResponseLog answers;
     private final LeaseMachineState state;
 
-    TableLaw(final LeaseLimits limits, final AnswerLog answers) {
+    ShippedLeaseTable(final LeaseLimits limits, final ResponseLog answers) {
         final TokenSequence tokens = new TokenSequence();
         this.limits = limits;
         this.answers = answers;
@@ -70,7 +70,7 @@ final class TableLaw implements LeaseLaw {
     }
 
     /** A snapshot is taken at the time of the log clock. */
-    TableLaw at(final long logTimeMs) {
+    ShippedLeaseTable at(final long logTimeMs) {
         state.clock().restore(0, logTimeMs, logTimeMs);
         return this;
     }
@@ -128,8 +128,8 @@ final class TableLaw implements LeaseLaw {
     }
 
     @Override
-    public TableLaw snapshotAndRestore() {
-        final TableLaw copy = new TableLaw(limits, answers);
+    public ShippedLeaseTable snapshotAndRestore() {
+        final ShippedLeaseTable copy = new ShippedLeaseTable(limits, answers);
         state.visit(copy.state.restorer());
         assertEquals(StateText.of(state), StateText.of(copy.state));
         return copy;

@@ -62,16 +62,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Behind the arrow stands all that is said, in order: the answer to the step itself without client and request, those
  * pushed with both. Who asks is nobody in particular, or known {@code by=} a name. Of each answer only what is told is compared. A name may hold bytes as {@code %FF}.
  */
-final class LeaseStory {
-    private final String story;
-    private final BiFunction<LeaseLimits, AnswerLog, LeaseLaw> maker;
-    private final AnswerLog log = new AnswerLog();
+final class LeaseScenario {
+    private final String scenario;
+    private final BiFunction<LeaseLimits, ResponseLog, LeaseRules> maker;
+    private final ResponseLog log = new ResponseLog();
     private final Set<String> reached = new TreeSet<>();
-    private LeaseLaw law;
+    private LeaseRules rules;
     private String place;
 
-    LeaseStory(final String story, final BiFunction<LeaseLimits, AnswerLog, LeaseLaw> maker) {
-        this.story = story;
+    LeaseScenario(final String scenario, final BiFunction<LeaseLimits, ResponseLog, LeaseRules> maker) {
+        this.scenario = scenario;
         this.maker = maker;
         begin(LeaseLimits.DEFAULT);
     }
@@ -79,7 +79,7 @@ final class LeaseStory {
     /** Runs all lines; returns what was reached, as {@code "step VERDICT"}. */
     Set<String> run(final List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
-            place = story + ":" + (i + 1) + ": " + lines.get(i);
+            place = scenario + ":" + (i + 1) + ": " + lines.get(i);
             final String line = lines.get(i).replaceFirst("(^|\\s)#.*$", "").strip();
             if (!line.isEmpty()) {
                 runLine(line);
@@ -89,8 +89,8 @@ final class LeaseStory {
     }
 
     private void begin(final LeaseLimits limits) {
-        law = maker.apply(limits, log);
-        law.tokens().onTerm(1);
+        rules = maker.apply(limits, log);
+        rules.tokens().onTerm(1);
     }
 
     private void runLine(final String line) {
@@ -128,14 +128,14 @@ final class LeaseStory {
                         (int) number(given, "answers"),
                         number(given, "kept")));
             }
-            case "term" -> law.tokens().onTerm(Long.parseLong(words[1]));
+            case "term" -> rules.tokens().onTerm(Long.parseLong(words[1]));
             case "serials" -> {
                 final long left = number(ScenarioFiles.pairs(place, words, 1), "left");
-                final TokenSequence tokens = law.tokens();
+                final TokenSequence tokens = rules.tokens();
                 tokens.restore(tokens.termOffset(), tokens.leadershipTermId(), Token.SERIAL_MAX - left);
             }
-            case "operator" -> law.access().bootstrap(words[1]);
-            case "snapshot" -> law = law.snapshotAndRestore();
+            case "operator" -> rules.access().bootstrap(words[1]);
+            case "snapshot" -> rules = rules.snapshotAndRestore();
             default -> throw new IllegalArgumentException(place + ": no such line");
         }
     }
@@ -144,12 +144,12 @@ final class LeaseStory {
         final String verb = words[2];
         switch (verb) {
             case "sweep":
-                law.sweep(now, (int) number(ScenarioFiles.pairs(place, words, 3), "work"));
+                rules.sweep(now, (int) number(ScenarioFiles.pairs(place, words, 3), "work"));
                 return reach(verb, "", log.take());
             case "list":
                 return list(now, ScenarioFiles.pairs(place, words, 3));
             case "close":
-                law.endSession(number(ScenarioFiles.pairs(place, words, 3), "session"));
+                rules.endSession(number(ScenarioFiles.pairs(place, words, 3), "session"));
                 return reach(verb, "", log.take());
             case "setLimits":
                 return List.of(setLimits(ScenarioFiles.pairs(place, words, 3)));
@@ -161,20 +161,20 @@ final class LeaseStory {
             return change(words[3], verb.equals("allow"), given);
         }
         final DecodedCommand command = command(words[3].equals("-") ? "" : words[3], given);
-        if (!law.isOwner(command.principal(), command.clientId())) {
+        if (!rules.isOwner(command.principal(), command.clientId())) {
             return List.of(reach(verb + " NOT_ALLOWED of another's client"));
         }
         switch (verb) {
-            case "acquire" -> law.acquire(command, now);
-            case "renew" -> law.renew(command, now);
-            case "release" -> law.release(command, now);
-            case "cancelWait" -> law.cancelWait(command, now);
-            case "revoke" -> law.revoke(command, now);
-            case "raiseFloor" -> law.raiseFloor(CachedCommandKind.RAISE_FLOOR, command, now);
-            case "setFloor" -> law.raiseFloor(CachedCommandKind.SET_FLOOR, command, now);
-            case "describe" -> law.describe(command, now);
-            case "watch" -> law.watch(command, number(given, "session"));
-            case "unwatch" -> law.unwatch(command.waitRequestId(number(given, "watchRequest")));
+            case "acquire" -> rules.acquire(command, now);
+            case "renew" -> rules.renew(command, now);
+            case "release" -> rules.release(command, now);
+            case "cancelWait" -> rules.cancelWait(command, now);
+            case "revoke" -> rules.revoke(command, now);
+            case "raiseFloor" -> rules.raiseFloor(CachedCommandKind.RAISE_FLOOR, command, now);
+            case "setFloor" -> rules.raiseFloor(CachedCommandKind.SET_FLOOR, command, now);
+            case "describe" -> rules.describe(command, now);
+            case "watch" -> rules.watch(command, number(given, "session"));
+            case "unwatch" -> rules.unwatch(command.waitRequestId(number(given, "watchRequest")));
             default -> throw new IllegalArgumentException(place + ": no such step");
         }
         assertEquals(Map.of(), given, place + ": this step knows no such value");
@@ -196,7 +196,7 @@ final class LeaseStory {
         }
         final Principal asking = principal(given);
         final AccessRule rule = new AccessRule(principal, given.remove("prefix"), rights);
-        final LeaseVerdict verdict = law.access()
+        final LeaseVerdict verdict = rules.access()
                 .change(
                         new AccessChange(
                                 number(given, "client"),
@@ -207,13 +207,13 @@ final class LeaseStory {
                         asking);
         assertEquals(Map.of(), given, place + ": this step knows no such value");
         reach((isAllowed ? "allow " : "forbid ") + (verdict == null ? "DONE" : verdict));
-        final int rules = law.access().rules().size();
+        final int ruleCount = rules.access().rules().size();
         return List.of((verdict == null ? "DONE" : verdict) + " revision="
-                + law.access().revision() + " rules=" + rules);
+                + rules.access().revision() + " rules=" + ruleCount);
     }
 
     private String setLimits(final Map<String, String> given) {
-        final LiveLimits limits = law.limits();
+        final LiveLimits limits = rules.limits();
         final long client = number(given, "client");
         final long request = number(given, "request");
         final long revision = number(given, "revision");
@@ -247,9 +247,9 @@ final class LeaseStory {
                 .after(after, 0, after.capacity())
                 .atMost((int) number(given, "max"), (int) optional(given, "looks", Integer.MAX_VALUE));
         final List<String> said = new ArrayList<>();
-        final DirectBuffer last = law.list(page, now, (holder, token, remainingMs, waiters, name, offset, length) -> {
+        final DirectBuffer last = rules.list(page, now, (holder, token, remainingMs, waiters, name, offset, length) -> {
             said.add(name.getStringWithoutLengthUtf8(offset, length) + " holder=" + holder + " token="
-                    + AnswerLog.token(token) + " remaining=" + remainingMs + " waiters=" + waiters);
+                    + ResponseLog.token(token) + " remaining=" + remainingMs + " waiters=" + waiters);
             return true;
         });
         if (last != null) {

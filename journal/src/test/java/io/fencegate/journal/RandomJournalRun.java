@@ -26,7 +26,7 @@ import org.agrona.IoUtil;
  *
  * <p>One thread.
  */
-final class JournalLife implements AutoCloseable {
+final class RandomJournalRun implements AutoCloseable {
     private static final int RESOURCES = 4;
     private static final int LARGE = 50_000;
     private static final int SECTOR_LENGTH = 512;
@@ -49,7 +49,7 @@ final class JournalLife implements AutoCloseable {
     private final long seed;
     private final Random chance;
     private final Path root;
-    private final JournalRig rig = new JournalRig();
+    private final JournalFixture fixture = new JournalFixture();
     private final List<String> done = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
     /** The last position of each batch, by its first. */
@@ -65,7 +65,7 @@ final class JournalLife implements AutoCloseable {
     private Journal journal;
     private Synced synced;
 
-    JournalLife(final long seed, final Path root) throws IOException {
+    RandomJournalRun(final long seed, final Path root) throws IOException {
         this.seed = seed;
         this.root = Files.createDirectories(root);
         chance = new Random(seed);
@@ -119,12 +119,12 @@ final class JournalLife implements AutoCloseable {
         }
         fences.set(handle, token);
         if (chance.nextInt(4) == 0) {
-            rig.raiseLogged(journal, handle, "r" + handle, token);
+            fixture.raiseLogged(journal, handle, "r" + handle, token);
             done.add("raise r" + handle + " token=" + token + " in the fence log alone, as a loss of power leaves it");
             journal.close();
             open();
         } else {
-            done.add("raise r" + handle + " token=" + token + " at " + rig.raise(journal, handle, "r" + handle, token));
+            done.add("raise r" + handle + " token=" + token + " at " + fixture.raise(journal, handle, "r" + handle, token));
         }
     }
 
@@ -138,15 +138,15 @@ final class JournalLife implements AutoCloseable {
         final int count = 1 + chance.nextInt(20);
         final boolean isBatch = count % 2 == 0;
         if (isBatch) {
-            rig.beginBatch(journal, count, bytes.length);
+            fixture.beginBatch(journal, count, bytes.length);
         }
         for (int i = 0; i < count; i++) {
             final Write last = last(handle);
             final long fence = fences.get(handle);
             final long sequence = last != null && last.token == fence ? last.sequence + 1 : 1;
             final long position = isBatch
-                    ? rig.inBatch(journal, handle, fence, sequence, bytes)
-                    : rig.writeBytes(journal, handle, fence, sequence, bytes);
+                    ? fixture.inBatch(journal, handle, fence, sequence, bytes)
+                    : fixture.writeBytes(journal, handle, fence, sequence, bytes);
             writes.add(new Write(
                     handle,
                     fence,
@@ -296,10 +296,10 @@ final class JournalLife implements AutoCloseable {
 
     private void open() {
         if (Files.exists(directory) && chance.nextInt(4) == 0) {
-            BrokenStart.on(directory, rig);
+            BrokenStart.on(directory, fixture);
             done.add("broken off start, its checkpoint is there");
         }
-        journal = rig.openTold(directory);
+        journal = fixture.openTold(directory);
         final long recovered = journal.recovered().position();
         done.add("start generation=" + journal.generation() + " behind=" + recovered);
         writes.removeIf(write -> write.position > recovered);
@@ -316,10 +316,10 @@ final class JournalLife implements AutoCloseable {
                     writes.stream().filter(write -> write.handle == counted).toList();
             assertEquals(
                     "0.." + own.size() + "@" + (own.isEmpty() ? 0 : own.get(0).position),
-                    rig.offsets.get("r" + handle));
+                    fixture.offsets.get("r" + handle));
         }
-        if (!expected.equals(rig.told)) {
-            throw new AssertionError("expected=" + expected + " told=" + rig.told);
+        if (!expected.equals(fixture.told)) {
+            throw new AssertionError("expected=" + expected + " told=" + fixture.told);
         }
         sync();
         audit();

@@ -11,7 +11,7 @@ import io.fencegate.core.lease.order.TokenSequence;
 import org.agrona.DirectBuffer;
 
 /** What the lease table and its twin have in common, so that the same stories can be told to both. */
-interface LeaseLaw {
+interface LeaseRules {
     void acquire(DecodedCommand command, long logTimeMs);
 
     void renew(DecodedCommand command, long logTimeMs);
@@ -52,5 +52,5 @@ interface LeaseLaw {
     String counts();
 
     /** Goes on with a copy made of a snapshot, if it can take one. */
-    LeaseLaw snapshotAndRestore();
+    LeaseRules snapshotAndRestore();
 }
