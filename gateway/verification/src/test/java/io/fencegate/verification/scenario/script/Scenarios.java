@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class Scenarios {
     private Scenarios() {}
 
-    static List<Scenario> all() {
+    public static List<Scenario> all() {
         try (Stream<Path> files =
                 Files.list(Path.of(Scenarios.class.getResource("/scenarios").toURI()))) {
             final List<Scenario> scenarios = files.sorted().map(Scenarios::read).toList();

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param expected the word of the answer, or what the journal holds; null where nobody answers
  * @param fields that the answer is to tell, by their names
  */
-record Step(
+public record Step(
         String place,
         Mode mode,
         Call.Kind call,
@@ -30,7 +30,7 @@ record Step(
         String expected,
         Map<String, String> fields) {
     /** How a step goes. */
-    enum Mode {
+    public enum Mode {
         /** Asked and answered. */
         ASK,
         /** Asked, and held back on the way. */
