@@ -6,7 +6,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.directory.PartitionDirectories;
-import io.fencegate.assembly.init.StoredJournal;
+import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;

@@ -1,9 +1,9 @@
 package io.fencegate.app.request;
 
-import io.fencegate.assembly.init.EntryText;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.registry.EntryText;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.core.grant.LeaseVerdict;

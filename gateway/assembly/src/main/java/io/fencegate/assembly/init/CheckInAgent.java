@@ -4,6 +4,8 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.assembly.process.ProcessHalt;
+import io.fencegate.assembly.registry.SequencerRegistry;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;

@@ -3,6 +3,8 @@ package io.fencegate.assembly.init;
 import io.fencegate.assembly.init.Preparation.Result;
 import io.fencegate.assembly.init.Preparation.State;
 import io.fencegate.assembly.init.Registration.Decision;
+import io.fencegate.assembly.registry.Registry;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.disk.JournalDirectory;

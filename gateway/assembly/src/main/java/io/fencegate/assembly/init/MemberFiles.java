@@ -3,6 +3,7 @@ package io.fencegate.assembly.init;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.Standing;

@@ -7,6 +7,7 @@ import io.fencegate.assembly.init.Registration.Decision;
 import io.fencegate.assembly.init.RegistryCheck.Finding;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;

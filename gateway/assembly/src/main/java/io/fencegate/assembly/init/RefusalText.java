@@ -6,6 +6,8 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
 import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.registry.EntryText;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;

@@ -1,5 +1,9 @@
 package io.fencegate.assembly.init;
 
+import io.fencegate.assembly.registry.NewFloor;
+import io.fencegate.assembly.registry.Registry;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.core.checkin.CheckInRules;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;

@@ -4,6 +4,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.init.Preparation.Result;
 import io.fencegate.assembly.init.RegistryCheck.Finding;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;

@@ -7,6 +7,8 @@ import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.registry.SequencerRegistry;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.role.ServerChecks;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.checkin.CheckInRules;

@@ -13,6 +13,8 @@ import io.fencegate.assembly.init.Preparation.Result;
 import io.fencegate.assembly.init.Preparation.State;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.registry.Registry;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalRegistry;

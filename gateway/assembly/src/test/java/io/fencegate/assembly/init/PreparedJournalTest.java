@@ -8,6 +8,8 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.init.Preparation.State;
+import io.fencegate.assembly.registry.Registry;
+import io.fencegate.assembly.registry.Site;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.assembly.init.Site.Starter;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.registry.Registry;
+import io.fencegate.assembly.registry.Site;
+import io.fencegate.assembly.registry.Site.Starter;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -107,8 +107,8 @@ public final class NewFloor {
         }
     }
 
-    /** {@code survivors} are the partition's journals on this host, which may be missing. */
-    static Floor fetch(
+    /** Gets a floor for a partition. {@code survivors} are its journals on this host, which may be missing. */
+    public static Floor fetch(
             final Registry registry,
             final Duration wait,
             final Partition partition,
@@ -139,7 +139,7 @@ public final class NewFloor {
     }
 
     /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
-    static Optional<Standing> look(final Registry registry, final JournalEntry entry, final Duration wait) {
+    public static Optional<Standing> look(final Registry registry, final JournalEntry entry, final Duration wait) {
         for (int tries = 1; ; tries++) {
             final Optional<Standing> standing = registry.checkIn(CheckIn.look(entry), wait);
             if (standing.isPresent() || tries == LEVEL_TRIES_MAX) {
@@ -149,7 +149,8 @@ public final class NewFloor {
         }
     }
 
-    static void pause(final long ms) {
+    /** Waits for the whole time, even if the thread is interrupted. */
+    public static void pause(final long ms) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         for (long leftNs = deadlineNs - System.nanoTime(); leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
             LockSupport.parkNanos(leftNs);

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
@@ -80,21 +80,23 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
         return this;
     }
 
-    boolean isMember() {
+    /** Returns whether this is a member of a replicated gateway. */
+    public boolean isMember() {
         return node.isPresent();
     }
 
     /** Returns the member's index, which is 0 for a single gateway. */
-    int member() {
+    public int member() {
         return node.orElse(0);
     }
 
-    boolean hasSequencer() {
+    /** Returns whether the settings name a sequencer to check in with. */
+    public boolean hasSequencer() {
         return !SequencerRegistry.endpointsOf(configuration).isEmpty();
     }
 
     /** Throws USAGE if there is no sequencer to get a token floor from. */
-    void requireSequencer() {
+    public void requireSequencer() {
         if (!hasSequencer()) {
             throw usage("there is no sequencer to get a token floor from; "
                     + (configuration.get(Settings.TOKENS_ISSUER).isExternal()
@@ -104,21 +106,23 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
         }
     }
 
-    StoredJournal stored() {
+    /** Returns the journal's files, which may be missing. */
+    public StoredJournal stored() {
         return new StoredJournal(journal(), partitionHome(), member());
     }
 
-    CheckInFile checkIns() {
+    /** Returns the record of this site's check-ins. */
+    public CheckInFile checkIns() {
         return new CheckInFile(partitionHome(), member());
     }
 
     /** Returns whether this gateway shares the sequencer with the registered one, and so serves without check-ins. */
-    boolean isIndependentOf(final JournalEntry own, final CheckInState state, final JournalEntry known) {
+    public boolean isIndependentOf(final JournalEntry own, final CheckInState state, final JournalEntry known) {
         return starter == Starter.GATEWAY && CheckInRules.isIndependent(own, state, known);
     }
 
     /** Returns whether there is a journal that this site may serve from, and whose ID can be read. */
-    boolean isReadable() {
+    public boolean isReadable() {
         return readServer(Floor.UNTOLD).isPresent();
     }
 
@@ -128,7 +132,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
      * @param given the operator's floor, which a single gateway's start is about to store
      * @return empty if the directory does not say which journal it has
      */
-    Optional<Server> server(final Floor given) {
+    public Optional<Server> server(final Floor given) {
         final Optional<Server> server = readServer(given);
         if (server.isPresent() || !isMember() || Files.notExists(checkIns().path())) {
             return server;
@@ -146,7 +150,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
     }
 
     /** Returns a digest of this boot and this directory. Its lock lets only one server at a time have that place. */
-    long place() {
+    public long place() {
         try {
             final String boot = Files.isReadable(BOOT_ID) ? FileCopy.readStart(BOOT_ID, Long.SIZE) : "";
             final Path home = partitionHome().toRealPath();
@@ -196,7 +200,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
     }
 
     /** Returns the directory of the partition file and the record of check-ins. */
-    Path partitionHome() {
+    public Path partitionHome() {
         return isMember() ? journal().getParent() : journal();
     }
 
@@ -204,7 +208,8 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
         return configuration.get(Settings.GATEWAY_PARTITION);
     }
 
-    JournalConfig journalConfig(final Path journal) {
+    /** Returns the settings with which to create a journal in a directory. */
+    public JournalConfig journalConfig(final Path journal) {
         return new JournalConfig(
                 journal,
                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
@@ -213,7 +218,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
     }
 
     /** Describes a journal of this site to the registry. All members of a cluster describe theirs alike. */
-    JournalEntry entryOf(final JournalIdentity identity) {
+    public JournalEntry entryOf(final JournalIdentity identity) {
         final String location = isMember()
                 ? members().isEmpty() ? directory.toString() : String.join(",", members())
                 : configuration

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.aeron.ChannelUri;
 import io.aeron.CncFileDescriptor;
@@ -41,7 +41,7 @@ import org.agrona.CloseHelper;
  *
  * <p>One thread at a time.
  */
-final class SequencerRegistry implements Registry, AutoCloseable {
+public final class SequencerRegistry implements Registry, AutoCloseable {
     /** The name whose lease gives a token floor if the sequencer has no check-ins. */
     static final String FLOOR_LEASE = "fencegate.restore";
 
@@ -69,11 +69,13 @@ final class SequencerRegistry implements Registry, AutoCloseable {
     private boolean holdsFixedPort;
 
     /** Creates the registry of a command. */
-    SequencerRegistry(final Configuration configuration, final Optional<SealKeyFile> keys, final Terminal terminal) {
+    public SequencerRegistry(
+            final Configuration configuration, final Optional<SealKeyFile> keys, final Terminal terminal) {
         this(configuration, keys, Drivers::launchEmbedded, terminal);
     }
 
-    SequencerRegistry(
+    /** Creates the registry of a server, whose media driver comes from {@code drivers}. */
+    public SequencerRegistry(
             final Configuration configuration,
             final Optional<SealKeyFile> keys,
             final Function<Configuration, MediaDriver> drivers,
@@ -86,7 +88,7 @@ final class SequencerRegistry implements Registry, AutoCloseable {
     }
 
     /** Returns the sequencer's nodes as a client lists them; empty if there are none, or tokens are external. */
-    static String endpointsOf(final Configuration configuration) {
+    public static String endpointsOf(final Configuration configuration) {
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
             return "";
         }
@@ -97,7 +99,7 @@ final class SequencerRegistry implements Registry, AutoCloseable {
      * Makes later calls print no progress. A fixed port in {@code client.sequencer.egress} may be meant for this host's
      * commands or proxy, so they take it only while a free port gets no response, and only for the call.
      */
-    void moveToBackground() {
+    public void moveToBackground() {
         isInBackground = true;
         usesFreePort = true;
         if (holdsFixedPort) {
@@ -121,7 +123,7 @@ final class SequencerRegistry implements Registry, AutoCloseable {
     }
 
     /** Keeps the session alive. Call it several times a second between requests. */
-    void keepAlive() {
+    public void keepAlive() {
         if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {
             disconnect();
         }

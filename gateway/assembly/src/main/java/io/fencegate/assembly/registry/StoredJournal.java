@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
@@ -63,7 +63,7 @@ public final class StoredJournal {
     }
 
     /** Throws USAGE if the journal's own fences prove that a floor is no new token. Floor 0 makes no such claim. */
-    void requireBelow(final Floor floor, final String remedy) {
+    public void requireBelow(final Floor floor, final String remedy) {
         if (floor.token() > 0 && floor.token() < extent().fenceHighest()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -104,31 +104,35 @@ public final class StoredJournal {
         return new CheckInFile(home, member);
     }
 
-    boolean exists() {
+    /** Returns whether the directory holds a journal with a checkpoint. */
+    public boolean exists() {
         return Files.isDirectory(journal)
                 && !new JournalDirectory(journal).checkpoints().isEmpty();
     }
 
     /** Returns whether a stored refusal says that fences may lie above the operator's floor of this journal. */
-    boolean needsHigherFloor() {
+    public boolean needsHigherFloor() {
         return needsFloorAbove(exists() ? JournalIdentity.of(journal).floor() : 0);
     }
 
     /** Returns whether a stored refusal says that fences may lie above a floor. */
-    boolean needsFloorAbove(final long floor) {
+    public boolean needsFloorAbove(final long floor) {
         final Refusal refusal = checkIns().read().refusalAt(floor);
         return refusal != null && refusal.objection() == Objection.FLOOR_TOO_LOW;
     }
 
-    boolean isDrill() {
+    /** Returns whether this is the copy of a restore drill, whose floor no token reaches. */
+    public boolean isDrill() {
         return storedFloor() == TokenFloors.UNREACHABLE;
     }
 
-    long storedFloor() {
+    /** Returns the token floor that the journal has stored, or 0 if there is no journal. */
+    public long storedFloor() {
         return exists() ? JournalIdentity.storedFloor(journal) : 0;
     }
 
-    JournalExtent extent() {
+    /** Returns how far the journal reaches, as read at the first call; zeros if there is no journal. */
+    public JournalExtent extent() {
         if (extent == null) {
             extent = exists() ? JournalExtent.of(journal) : new JournalExtent(0, 0);
         }

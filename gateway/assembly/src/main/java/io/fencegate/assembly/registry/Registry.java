@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.core.registry.CheckIn;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * The sequencer's registry of journals. Each call sends its request until it gets a response. It throws a
  * {@link CommandException}: NOT_REACHABLE if there is none within {@code wait}, and REFUSED if it is not allowed.
  */
-interface Registry {
+public interface Registry {
     RegistryPage change(JournalChange change, Duration wait);
 
     /** Returns empty if the sequencer's feature level has no check-ins. */

@@ -1,4 +1,4 @@
-package io.fencegate.assembly.init;
+package io.fencegate.assembly.registry;
 
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
@@ -29,7 +29,7 @@ import java.util.zip.CRC32C;
  * <p>All methods throw {@link UncheckedIOException}. Processes exclude each other by a file lock; threads must not use
  * one file at the same time.
  */
-final class CheckInFile {
+public final class CheckInFile {
     static final String NAME = "check-in";
 
     private static final int COPY_LENGTH = 4096;
@@ -58,7 +58,7 @@ final class CheckInFile {
     }
 
     /** A file that is missing or damaged has no stamp, which can only make the registry refuse the directory. */
-    CheckInState read() {
+    public CheckInState read() {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             return latest(channel).state();
         } catch (final NoSuchFileException missing) {
@@ -69,7 +69,7 @@ final class CheckInFile {
     }
 
     /** Changes the stored state atomically and durably. The directory must exist. */
-    void update(final UnaryOperator<CheckInState> change) {
+    public void update(final UnaryOperator<CheckInState> change) {
         try {
             final boolean isNew = Files.notExists(file);
             try (FileChannel channel = FileChannel.open(
