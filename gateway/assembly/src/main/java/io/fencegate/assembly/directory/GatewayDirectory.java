@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  * </pre>
  */
 public final class GatewayDirectory {
+    /** The most members of a replicated gateway. */
     public static final int MEMBERS_MAX = 5;
 
     private static final List<Integer> COUNTS = List.of(3, MEMBERS_MAX);
@@ -90,6 +91,7 @@ public final class GatewayDirectory {
         DataDirectory.mark(directory, markOf(count));
     }
 
+    /** Throws USAGE if {@code up} has run another number of members here. */
     public static void requireCount(final Path directory, final int count) {
         final int before = countOf(directory);
         if (before != 0 && before != count) {

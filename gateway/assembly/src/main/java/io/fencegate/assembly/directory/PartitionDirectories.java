@@ -64,6 +64,7 @@ public final class PartitionDirectories {
         }
     }
 
+    /** Throws USAGE if the directory was created with another number of partitions, or a split is unfinished. */
     public static void requireCount(final Configuration configuration, final Path directory, final int count) {
         requireNoSplit(directory);
         final boolean hasOneGateway = DataDirectory.hadJournal(directory)
@@ -82,6 +83,7 @@ public final class PartitionDirectories {
         }
     }
 
+    /** Records the number of partitions that {@code up} runs here. */
     public static void mark(final Path directory, final int count) {
         DataDirectory.mark(directory, markOf(count));
     }

@@ -67,6 +67,7 @@ public final class ServerLog implements AutoCloseable {
         write(level, message, fieldsOf(message));
     }
 
+    /** Like {@link #write(Level, String)}, with the fields for a log in JSON. */
     public static void write(final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
         write(log == null ? System.err : log.err, level, message, fields);
@@ -77,6 +78,7 @@ public final class ServerLog implements AutoCloseable {
         writeLater(level, message, fieldsOf(message));
     }
 
+    /** Like {@link #writeLater(Level, String)}, with the fields for a log in JSON. */
     public static void writeLater(final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
         if (log != null) {
@@ -85,6 +87,7 @@ public final class ServerLog implements AutoCloseable {
         }
     }
 
+    /** Returns whether this process has an open log, as a server does. */
     public static boolean isOpen() {
         return current != null;
     }

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 public final class EntryText {
     private EntryText() {}
 
+    /** Returns an entry as {@code --json} prints it. */
     public static JsonObject toJson(final JournalEntry entry) {
         return new JsonObject()
                 .put("partition", entry.partition().toString())
@@ -17,6 +18,7 @@ public final class EntryText {
                 .put("location", entry.location());
     }
 
+    /** Returns an entry as {@code name=value} fields on one line. */
     public static String toText(final JournalEntry entry) {
         return "partition=" + entry.partition() + " journalId=" + idOf(entry.journalId()) + " floor=" + entry.floor()
                 + " replicated=" + entry.isReplicated() + " location=" + entry.location();

@@ -204,6 +204,7 @@ public record Site(Configuration configuration, Path directory, OptionalInt node
         return isMember() ? journal().getParent() : journal();
     }
 
+    /** Returns the partition that the settings name. */
     public Partition partition() {
         return configuration.get(Settings.GATEWAY_PARTITION);
     }

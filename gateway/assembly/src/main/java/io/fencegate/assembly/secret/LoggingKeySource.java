@@ -16,6 +16,7 @@ public final class LoggingKeySource implements SealKey.Source {
     private String keysLast;
     private String failureLast = "";
 
+    /** Wraps {@code file}, and prints the notices on {@code terminal}. */
     public LoggingKeySource(final SealKey.Source file, final Terminal terminal) {
         this.file = file;
         this.terminal = terminal;
