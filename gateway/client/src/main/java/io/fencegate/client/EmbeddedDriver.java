@@ -8,6 +8,7 @@ import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.transport.driver.ClockStepGuard;
+import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.client.ClientEndpoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,9 +58,8 @@ public final class EmbeddedDriver {
         final Path parent =
                 Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
         ClientDriverDirectories.reclaim(parent);
-        final MediaDriver driver = launch(ClientDriverDirectories.newContext(parent)
-                .sharedThreadFactory(threads)
-                .asyncExecutorThreadFactory(threads));
+        final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
+        final MediaDriver driver = launch(DriverExecutor.threadFactory(context.sharedThreadFactory(threads), threads));
         try {
             Files.setPosixFilePermissions(
                     Path.of(driver.aeronDirectoryName()), PosixFilePermissions.fromString("rwx------"));
@@ -82,11 +82,11 @@ public final class EmbeddedDriver {
         Libraries.checkDriver();
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
         ClientEndpoints.install(context, local);
-        return MediaDriver.launch(ClockStepGuard.install(context)
+        ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedThreadFactory(
                         local.threadFactory(Objects.requireNonNullElse(context.sharedThreadFactory(), Thread::new)))
-                .sharedIdleStrategy(local.idleStrategy())
-                .asyncExecutorIdleStrategy(local.executorIdleStrategy(local::wake)));
+                .sharedIdleStrategy(local.idleStrategy());
+        return MediaDriver.launch(DriverExecutor.idleStrategy(context, local.executorIdleStrategy(local::wake)));
     }
 }

@@ -5,12 +5,12 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.aeron.ClusterErrors;
 import io.fencegate.cluster.aeron.TruncationDetector;
 import io.fencegate.cluster.aeron.election.BallotTimeouts;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
@@ -61,7 +61,6 @@ public final class ClusterNode implements AutoCloseable {
     private static final long END_OF_STREAM_LINGER_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
     private static final long PORT_RELEASE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int MAINTENANCE_IDLE_MS = 20;
-    private static final String LOG_GAP = "Cluster log must be contiguous";
 
     private final NodeConfig config;
     private final NodeDirectories directories;
@@ -364,8 +363,7 @@ public final class ClusterNode implements AutoCloseable {
      * and carries on, while the consensus module waits for it forever. A restart replays the entries.
      */
     private void onServiceError(final Throwable error) {
-        if (error instanceof ClusterException
-                && String.valueOf(error.getMessage()).contains(LOG_GAP)) {
+        if (ClusterErrors.isLogGap(error)) {
             onStopped(
                     config.memberId(),
                     Reason.RESTART_REQUIRED,

@@ -19,6 +19,8 @@ import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.transport.driver.DriverExecutor;
+import io.fencegate.transport.driver.ErrorTexts;
 import io.fencegate.transport.driver.server.MemberNameResolver;
 import io.fencegate.transport.driver.server.MemberSendEndpoint;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
@@ -89,7 +91,7 @@ final class NodeContexts {
         hosts = config.members().stream().map(MemberAddress::host).toList();
         // A member whose name does not resolve is merely down. The resolver reports it.
         this.errorHandler = error -> {
-            if (!MemberNameResolver.isUnresolved(error, hosts)) {
+            if (!ErrorTexts.isUnresolved(error, hosts)) {
                 errorHandler.onError(error);
             }
         };
@@ -111,14 +113,14 @@ final class NodeContexts {
         if (config.members().size() > 1) {
             ReceiveBuffers.enlarge(context, ReceiveBuffers.WANTED_LENGTH);
         }
+        DriverExecutor.threadFactory(context, threadFactory(ClusterThread.LOOKUP));
+        DriverExecutor.idleStrategy(context, new SleepingMillisIdleStrategy(1));
         return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(context, local))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
                 .nameResolver(new MemberNameResolver(hosts, config.self().host(), local, new HostAddresses(listener)))
-                .asyncExecutorThreadFactory(threadFactory(ClusterThread.LOOKUP))
-                .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
                 .timerIntervalNs(
                         SystemUtil.getDurationInNanos(Configuration.TIMER_INTERVAL_PROP_NAME, DRIVER_TIMER_INTERVAL_NS))
                 .termBufferSparseFile(true)

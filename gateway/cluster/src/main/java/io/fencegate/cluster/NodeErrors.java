@@ -1,6 +1,7 @@
 package io.fencegate.cluster;
 
 import io.aeron.exceptions.AeronException;
+import io.fencegate.cluster.aeron.ClusterErrors;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +50,7 @@ final class NodeErrors implements ErrorHandler {
 
     @Override
     public void onError(final Throwable error) {
-        final IOException failedSync = failedSyncOf(error);
+        final IOException failedSync = ClusterErrors.failedSyncOf(error);
         if (failedSync != null) {
             onFailedSync.accept(failedSync);
             return;
@@ -64,19 +65,6 @@ final class NodeErrors implements ErrorHandler {
         if (reported.size() < KINDS_MAX && reported.add(NUMBER.matcher(message).replaceAll("#"))) {
             listener.accept("continues after an error: " + message);
         }
-    }
-
-    /** Returns the error of a failed sync among the causes, or null. Aeron syncs with the JDK's {@code force} methods. */
-    private static IOException failedSyncOf(final Throwable error) {
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            final StackTraceElement[] frames = cause.getStackTrace();
-            if (cause instanceof IOException failure
-                    && frames.length > 0
-                    && frames[0].getMethodName().startsWith("force")) {
-                return failure;
-            }
-        }
-        return null;
     }
 
     /** Returns the number of errors since the node started. */

@@ -16,6 +16,7 @@ import io.fencegate.assembly.threads.Processors;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.transport.driver.ClockStepGuard;
+import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.DriverLogs;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
@@ -119,9 +120,10 @@ public final class Drivers {
     }
 
     private static MediaDriver launchForCheckIns(final SharedMemory memory) {
-        return launchEmbedded(memory.command()
-                .sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"))
-                .asyncExecutorThreadFactory(DriverThreads.named(Thread::new, "check-executor")));
+        final MediaDriver.Context context =
+                memory.command().sharedThreadFactory(DriverThreads.named(Thread::new, "check-driver"));
+        DriverExecutor.threadFactory(context, DriverThreads.named(Thread::new, "check-executor"));
+        return launchEmbedded(context);
     }
 
     private static MediaDriver launchEmbedded(final MediaDriver.Context context) {

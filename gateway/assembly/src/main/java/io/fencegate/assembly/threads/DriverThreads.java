@@ -1,6 +1,5 @@
 package io.fencegate.assembly.threads;
 
-import static io.aeron.driver.Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME;
 import static io.aeron.driver.Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME;
 import static io.aeron.driver.Configuration.RECEIVER_IDLE_STRATEGY_PROP_NAME;
 import static io.aeron.driver.Configuration.SENDER_IDLE_STRATEGY_PROP_NAME;
@@ -13,6 +12,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.DriverExecutor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class DriverThreads {
             RECEIVER, RECEIVER_IDLE_STRATEGY_PROP_NAME,
             NETWORK, SHARED_NETWORK_IDLE_STRATEGY_PROP_NAME,
             DRIVER, SHARED_IDLE_STRATEGY_PROP_NAME,
-            EXECUTOR, ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME);
+            EXECUTOR, DriverExecutor.IDLE_SETTING);
 
     /** Aeron's names for the idle strategies that busy-spin. */
     private static final Set<String> SPINNING = Set.of(
@@ -76,12 +76,12 @@ public final class DriverThreads {
 
     /** Sets the driver's thread factories, and returns the context. */
     public static MediaDriver.Context pin(final PinnedThreads threads, final MediaDriver.Context context) {
-        return context.conductorThreadFactory(named(threads, CONDUCTOR))
+        context.conductorThreadFactory(named(threads, CONDUCTOR))
                 .senderThreadFactory(named(threads, SENDER))
                 .receiverThreadFactory(named(threads, RECEIVER))
                 .sharedNetworkThreadFactory(named(threads, NETWORK))
-                .sharedThreadFactory(named(threads, DRIVER))
-                .asyncExecutorThreadFactory(named(threads, EXECUTOR));
+                .sharedThreadFactory(named(threads, DRIVER));
+        return DriverExecutor.threadFactory(context, named(threads, EXECUTOR));
     }
 
     /** Makes the driver sleep until it is woken, unless Aeron's settings name an idle strategy. Returns the context. */

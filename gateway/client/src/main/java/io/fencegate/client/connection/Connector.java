@@ -18,6 +18,7 @@ import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
+import io.fencegate.transport.driver.ErrorTexts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -279,13 +280,8 @@ final class Connector implements ClientSource {
     private static boolean mayPass(final Throwable failure) {
         return failure instanceof IOException
                 || failure instanceof StorageSpaceException
-                || failure instanceof IllegalArgumentException && isDirectoryFailure(failure.getMessage())
+                || ErrorTexts.isDirectoryFailure(failure)
                 || failure.getCause() != null && mayPass(failure.getCause());
-    }
-
-    /** Agrona gives this failure no type of its own. */
-    private static boolean isDirectoryFailure(final String message) {
-        return message != null && message.startsWith("could not create");
     }
 
     private Thread newDriverThread(final Runnable runner) {

@@ -1,5 +1,6 @@
 package io.fencegate.client.link;
 
+import io.fencegate.transport.driver.DriverExecutor;
 import java.security.CodeSource;
 import java.util.concurrent.ThreadFactory;
 
@@ -27,7 +28,7 @@ public final class Libraries {
 
     /** Throws an {@link IllegalStateException} if Aeron's media driver is missing, too old or too new to embed. */
     public static void checkDriver() {
-        require(DRIVER + "$Context", "asyncExecutorThreadFactory", ThreadFactory.class);
+        require(DRIVER + "$Context", DriverExecutor.THREAD_FACTORY_SETTER, ThreadFactory.class);
     }
 
     /** Returns an exception that names the error, the libraries in use and the remedy. */

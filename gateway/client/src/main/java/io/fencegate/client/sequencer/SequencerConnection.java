@@ -2,7 +2,6 @@ package io.fencegate.client.sequencer;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
@@ -15,6 +14,7 @@ import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.login.LoginRefusal;
+import io.fencegate.transport.driver.ErrorTexts;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -108,17 +108,12 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             lastError = ex;
             if (ex instanceof AuthenticationException) {
                 logins.onRefused(null);
-            } else if (isSessionLimit(ex)) {
+            } else if (ErrorTexts.isSessionLimit(ex)) {
                 logins.onRefused(LoginRefusal.SESSION_LIMIT);
             }
             drop(nowNs);
             return 1;
         }
-    }
-
-    /** Aeron Cluster reports its session limit only in the text of an exception. */
-    private static boolean isSessionLimit(final RuntimeException ex) {
-        return String.valueOf(ex.getMessage()).contains(ConsensusModule.Configuration.SESSION_LIMIT_MSG);
     }
 
     private int pollCluster(final long nowNs) {

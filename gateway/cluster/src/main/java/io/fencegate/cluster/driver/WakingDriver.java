@@ -9,6 +9,7 @@ import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.server.WakingReceiveEndpoint;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
@@ -45,8 +46,8 @@ public final class WakingDriver {
         }
         if (System.getProperty(Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME) == null) {
             sleepOnDoorbell(context, driver);
-        } else if (System.getProperty(Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME) == null) {
-            context.asyncExecutorIdleStrategy(WakeIdleStrategy.timerOnly());
+        } else if (!DriverExecutor.hasIdleSetting()) {
+            DriverExecutor.idleStrategy(context, WakeIdleStrategy.timerOnly());
         }
         return context.sharedNetworkThreadFactory(driver.threadFactory(context.sharedNetworkThreadFactory()))
                 .sharedNetworkIdleStrategy(driver.idleStrategy());
@@ -54,8 +55,8 @@ public final class WakingDriver {
 
     private static void configureExecutor(
             final MediaDriver.Context context, final LocalDriver driver, final Runnable wakeConductor) {
-        if (System.getProperty(Configuration.ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME) == null) {
-            context.asyncExecutorIdleStrategy(driver.executorIdleStrategy(wakeConductor));
+        if (!DriverExecutor.hasIdleSetting()) {
+            DriverExecutor.idleStrategy(context, driver.executorIdleStrategy(wakeConductor));
         }
     }
 

@@ -6,7 +6,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
-import io.fencegate.transport.driver.server.MemberNameResolver;
+import io.fencegate.transport.driver.ErrorTexts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -174,7 +174,7 @@ public final class StatusExchange implements AutoCloseable {
                 publications[member] = aeron.addExclusivePublication(CHANNEL + endpoints.get(member), STREAM_ID);
             } catch (final RegistrationException unreachable) {
                 // The node's resolver reports such a name.
-                if (!String.valueOf(unreachable.getMessage()).contains(MemberNameResolver.UNRESOLVED)) {
+                if (!ErrorTexts.isUnresolved(unreachable)) {
                     errorHandler.onError(unreachable);
                 }
             }

@@ -3,18 +3,16 @@ package io.fencegate.replica.service;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.codecs.MessageHeaderEncoder;
-import io.aeron.cluster.codecs.SessionCloseRequestEncoder;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
+import io.fencegate.cluster.aeron.SessionCloseRequest;
 import io.fencegate.replica.log.LogOutput;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpIdleStrategy;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The leader's session with its own consensus module, over IPC. Its egress is never polled once it is connected, so it
@@ -74,14 +72,9 @@ final class LogSession implements LogOutput, AutoCloseable {
      * {@link ClientSession#close()} could be appended in the middle of one.
      */
     void closeOthers(final Collection<ClientSession> sessions) {
-        final UnsafeBuffer request = new UnsafeBuffer(
-                new byte[MessageHeaderEncoder.ENCODED_LENGTH + SessionCloseRequestEncoder.BLOCK_LENGTH]);
-        final SessionCloseRequestEncoder encoder = new SessionCloseRequestEncoder()
-                .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
-                .leadershipTermId(term);
+        final SessionCloseRequest request = new SessionCloseRequest(term);
         for (final ClientSession other : sessions) {
-            encoder.clusterSessionId(other.id());
-            if (!is(other.id()) && session.ingressPublication().offer(request) < 0) {
+            if (!is(other.id()) && session.ingressPublication().offer(request.encode(other.id())) < 0) {
                 // The remaining sessions expire, or the next leader closes them.
                 return;
             }

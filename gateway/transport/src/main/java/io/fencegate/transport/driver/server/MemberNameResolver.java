@@ -13,9 +13,6 @@ import java.util.Set;
  * <p>Thread-safe.
  */
 public final class MemberNameResolver extends DefaultNameResolver {
-    /** What precedes the endpoint in Aeron's error for a name that does not resolve. */
-    public static final String UNRESOLVED = "unresolved - endpoint=";
-
     private final Set<String> hosts;
     private final String ownHost;
     private final InetAddress bindAddress;
@@ -37,12 +34,6 @@ public final class MemberNameResolver extends DefaultNameResolver {
         this.ownHost = ownHost;
         this.bindAddress = bindAddress;
         this.addresses = addresses;
-    }
-
-    /** Returns whether an error only says that one of these hosts does not resolve. */
-    public static boolean isUnresolved(final Throwable error, final Collection<String> hosts) {
-        final String message = String.valueOf(error.getMessage());
-        return hosts.stream().anyMatch(host -> message.contains(UNRESOLVED + host + ":"));
     }
 
     @Override
