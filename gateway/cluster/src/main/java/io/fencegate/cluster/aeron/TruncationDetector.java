@@ -14,6 +14,9 @@ import org.agrona.concurrent.AgentTerminationException;
  * does not notify the service when it removes them, so the service would skip the entries that replace them.
  *
  * <p>This is the consensus module's error handler, the only place where Aeron reports a truncation.
+ *
+ * <p>It parses the text from {@code Election.onTruncateLogEntry}.
+ * <a href="https://github.com/aeron-io/aeron/pull/2147">Aeron pull request 2147</a> describes the lost commits.
  */
 public final class TruncationDetector implements ErrorHandler {
     private static final Pattern TRUNCATION = Pattern.compile("Truncating Cluster Log .* newPosition=(\\d+)");

@@ -12,6 +12,9 @@ import org.agrona.concurrent.status.CountersReader;
  * any Aeron client expects. After a step it refreshes the clients' heartbeats itself, until they have seen the new
  * time.
  *
+ * <p>It relies on {@code DriverConductor} comparing the heartbeat counters with this clock. See
+ * <a href="https://github.com/aeron-io/aeron/issues/1758">Aeron issue 1758</a>.
+ *
  * <p>Used by the driver's conductor, which updates this clock before it checks for timeouts.
  */
 public final class ClockStepGuard extends CachedEpochClock {

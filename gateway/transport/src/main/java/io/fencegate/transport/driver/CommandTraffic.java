@@ -17,6 +17,8 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * Wakes the threads that have a part in adding a stream, when a media driver has read a command or broadcast an event.
  * Aeron has no hook for either, so this class watches two positions in the driver's {@code cnc.dat}.
  *
+ * <p>It relies on the layout in {@code CncFileDescriptor}. No upstream issue is known.
+ *
  * <p>Thread-safe.
  */
 public final class CommandTraffic {

@@ -21,6 +21,8 @@ import org.agrona.concurrent.status.CountersReader;
  * Creates the log buffers of a media driver that is shared with a group, or short of shared memory. Log buffers are
  * sparse, and writing to one on a full file system raises SIGBUS, so those that might not fit go to another directory.
  *
+ * <p>It calls the package-private {@code MediaDriver.Context.logFactory}. No upstream issue is known.
+ *
  * <p>Used by the main thread and the driver's conductor.
  */
 public final class DriverLogs implements LogFactory {

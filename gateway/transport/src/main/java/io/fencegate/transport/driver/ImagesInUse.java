@@ -12,6 +12,10 @@ import org.agrona.concurrent.NanoClock;
  * Keeps the images that other threads read mapped until they are given back. Aeron unmaps a closed image after a fixed
  * delay, which a paused or starved reader outlasts.
  *
+ * <p>It reads the private field {@code Image.logBuffers}, and replaces the deadline that
+ * {@code ClientConductor.releaseLogBuffers} sets.
+ * <a href="https://github.com/aeron-io/aeron/issues/1675">Aeron issue 1675</a> describes the crash.
+ *
  * <p>The thread that runs Aeron's conductor.
  */
 public final class ImagesInUse {

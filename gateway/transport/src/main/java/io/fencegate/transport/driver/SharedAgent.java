@@ -15,6 +15,9 @@ import org.agrona.concurrent.IdleStrategy;
  * An agent that has its own thread, and whose duty cycle other threads may run while that thread idles. This saves the
  * hand-off, as an {@code AgentInvoker} does, but the agent keeps running when those threads block or leave.
  *
+ * <p>It relies on Aeron's thread factories receiving the {@code AgentRunner}, and on the call stack to tell the idle
+ * strategy of {@code ClusteredServiceAgent} from that of its runner. No upstream issue is known.
+ *
  * <p>A lock serializes the duty cycles. The agent's thread holds it except while it idles, so no other thread runs an
  * agent that is starting or closing. An exception from a duty cycle on another thread is rethrown on the agent's
  * thread, for its runner to handle.

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /**
- * An idle socket that occupies one port of a {@code PortReservation} while no server uses it. Aeron cannot adopt a bound
- * socket, so servers call {@link #beforeBind} and {@link #afterClose}. Both do nothing for a port that is not reserved.
+ * An idle socket that occupies one reserved port while no server uses it. Aeron cannot adopt a bound socket, so servers
+ * call {@link #beforeBind} and {@link #afterClose}. Both do nothing for a port that is not reserved.
  *
  * <p>Thread-safe.
  */

@@ -10,6 +10,8 @@ import io.aeron.cluster.ElectionState;
  * log, so its voters give up just before it announces itself. With five members those three voters are a majority. They
  * nominate one of themselves, ignore the winner meanwhile, and depose it; the next ballot can end the same way.
  *
+ * <p>It relies on {@code Election.candidateBallot} and {@code Election.followerBallot}. No upstream issue is known.
+ *
  * <p>Runs on the consensus thread, which reads the timeout from its context in each duty cycle.
  */
 public final class BallotTimeouts {

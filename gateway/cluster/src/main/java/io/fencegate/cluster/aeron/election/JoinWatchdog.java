@@ -7,6 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Detects a node that hangs while joining a leader's log. If that log closes after the consensus module has subscribed
  * to it but before the service has, the service waits for it forever, and the consensus module waits for the service.
+ *
+ * <p>{@code ConsensusModuleAgent.awaitServicesReady} has no timeout. No upstream issue is known for this case;
+ * <a href="https://github.com/aeron-io/aeron/issues/1923">Aeron issue 1923</a> has another cause of the same wait.
  */
 public final class JoinWatchdog {
     static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);

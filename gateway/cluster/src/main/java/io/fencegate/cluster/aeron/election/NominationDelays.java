@@ -11,6 +11,8 @@ import java.util.function.LongSupplier;
  * <p>Slots are a fifth of the election timeout apart, so the fraction can exceed 1. Their order rotates with the term,
  * so no member is preferred, and a random offset separates members that disagree about the term.
  *
+ * <p>It relies on the formula in {@code Election.canvass}. No upstream issue is known.
+ *
  * <p>Used by the consensus thread.
  */
 public final class NominationDelays extends Random {

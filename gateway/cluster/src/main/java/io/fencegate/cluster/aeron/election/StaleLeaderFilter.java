@@ -14,6 +14,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Keeps a member from joining a leader whose term is below its own vote, as Raft requires. Aeron would join it, and a
  * majority could then hold entries that the next leader lacks and does not truncate.
  *
+ * <p>{@code Election.onNewLeadershipTerm} accepts any term while it canvasses, and {@code ConsensusAdapter} skips an
+ * unknown template. No upstream issue is known;
+ * <a href="https://github.com/aeron-io/aeron/pull/2147">Aeron pull request 2147</a> describes another way to lose
+ * commits.
+ *
  * <p>The driver's receiving thread filters, and the consensus thread calls the other methods. An announcement that was
  * received before the vote can still get through, so safety rests on {@code Confirmations} alone.
  */

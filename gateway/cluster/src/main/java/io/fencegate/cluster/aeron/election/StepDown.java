@@ -12,6 +12,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Makes a leader start an election, as Raft requires once it learns of a later term. Aeron has no call for that, but a
  * leader steps down at any vote request for a later term, and an election ignores a member's request to itself.
  *
+ * <p>It relies on {@code ConsensusModuleAgent.onRequestVote} and {@code Election.onCanvassPosition}, and writes the
+ * vote in Aeron's {@code NodeStateFile}. No upstream issue is known.
+ *
  * <p>The consensus module's thread.
  */
 public final class StepDown {

@@ -10,6 +10,9 @@ import java.nio.ByteOrder;
  * header's first word (length, version, flags, type) into its unused reserved value. The CRC itself is unchanged, so
  * Aeron's tools and older nodes read the same files. Frames recorded by older nodes have a reserved value of 0.
  *
+ * <p>It relies on {@code RecordingWriter} and {@code ReplaySession} passing a payload that follows its header. No
+ * upstream issue is known.
+ *
  * <p>The checksums run on the archive thread and do not allocate.
  */
 public final class FrameChecksum {

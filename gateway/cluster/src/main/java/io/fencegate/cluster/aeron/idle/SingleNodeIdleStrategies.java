@@ -24,6 +24,9 @@ import org.agrona.concurrent.IdleStrategy;
  * it, commits it, applies it and sends the response, without a hand-off. Such a node has no heartbeat that a slow disk
  * could delay.
  *
+ * <p>It relies on the archive's recorder and {@code ClusteredServiceAgent} needing no particular thread. No upstream
+ * issue is known.
+ *
  * <p>The driver, the archive and the service keep their own threads. Those work during the start and during snapshots,
  * when the components wait for each other.
  */

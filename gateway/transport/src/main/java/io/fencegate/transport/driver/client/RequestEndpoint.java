@@ -15,6 +15,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * A send endpoint of a client. It reads its socket only as often as a {@link ControlPollTimer} allows, and follows its
  * server's name to a new address. Aeron does that only after five seconds without a status message or a new
  * publication, and a reconnecting client adds publications more often.
+ *
+ * <p>It relies on the sender calling {@code SendChannelEndpoint.checkForReResolution}, and on
+ * {@code ControlTransportPoller} reading through {@code receive}. No upstream issue is known.
  */
 final class RequestEndpoint extends SendChannelEndpoint {
     private final ControlPollTimer timer = new ControlPollTimer();

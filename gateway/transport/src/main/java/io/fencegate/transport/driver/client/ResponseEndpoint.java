@@ -13,6 +13,9 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * A receive endpoint of an embedded driver: a datagram wakes the driver, and then the client thread that waits for it.
+ *
+ * <p>It relies on {@code DataTransportPoller} passing each datagram to {@code onDataPacket}. No upstream issue is
+ * known.
  */
 final class ResponseEndpoint extends ReceiveChannelEndpoint {
     private final LocalDriver driver;

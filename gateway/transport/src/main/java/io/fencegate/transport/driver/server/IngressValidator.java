@@ -14,6 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * fields and allocates that much memory, so a message that is fragmented, or shorter than it claims, would stop the
  * node.
  *
+ * <p>It guards the decoders in Aeron's {@code IngressAdapter}. No upstream issue is known.
+ *
  * <p>Not thread-safe; does not allocate.
  */
 final class IngressValidator {

@@ -18,6 +18,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * A send endpoint that follows a member's name to a new address. Aeron resolves a name again only after five seconds of
  * silence, and so never does if another member has taken over the old address and responds.
  *
+ * <p>It extends {@code SendChannelEndpoint.checkForReResolution}. No upstream issue is known.
+ *
  * <p>Runs on the driver's sender thread.
  */
 public class MemberSendEndpoint extends SendChannelEndpoint {

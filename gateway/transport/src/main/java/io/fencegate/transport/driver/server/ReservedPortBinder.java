@@ -14,6 +14,9 @@ import java.net.StandardProtocolFamily;
  * Lets a media driver bind the ports that this process has reserved, and a node's driver bind another address than
  * its channels name. It is otherwise Aeron's default port manager.
  *
+ * <p>It relies on the channel endpoints calling their {@code PortManager} before a bind and after a close. No upstream
+ * issue is known.
+ *
  * <p>Called by the driver whenever it opens or closes a socket.
  */
 public final class ReservedPortBinder implements PortManager {

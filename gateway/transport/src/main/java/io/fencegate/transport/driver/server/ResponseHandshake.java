@@ -25,6 +25,9 @@ import org.agrona.concurrent.status.CountersReader;
  * Connects a response channel at once. Aeron sends each of its two setup messages only when a timer expires, after
  * 200 ms and 100 ms. This class sends them early, and leaves any repeats to those timers.
  *
+ * <p>It sets the package-private field {@code timeOfLastSetupNs} of {@code NetworkPublication}.
+ * <a href="https://github.com/aeron-io/aeron/pull/2117">Aeron pull request 2117</a> removes the first wait, after 1.52.
+ *
  * <p>Runs in the duty cycle of a driver whose sender and receiver share a thread.
  */
 final class ResponseHandshake {

@@ -7,7 +7,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** A send endpoint of a server that reads its socket only as often as a {@link ControlPollTimer} allows. */
+/**
+ * A send endpoint of a server that reads its socket only as often as a {@link ControlPollTimer} allows.
+ *
+ * <p>It relies on {@code ControlTransportPoller} reading through {@code receive}. No upstream issue is known.
+ */
 class ServerSendEndpoint extends MemberSendEndpoint {
     private final ControlPollTimer timer = new ControlPollTimer();
 

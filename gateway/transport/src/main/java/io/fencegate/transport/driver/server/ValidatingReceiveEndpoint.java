@@ -26,6 +26,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
+ * <p>After 1.52, Aeron checks frame lengths itself (commits 14d4080aab and ba0aa08860). No upstream issue is known.
+ *
  * <p>Runs on the driver's receiver thread.
  */
 public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {

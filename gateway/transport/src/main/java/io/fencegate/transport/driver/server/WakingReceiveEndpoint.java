@@ -18,6 +18,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * A receive endpoint of a driver that sleeps: registers its sockets so that a datagram wakes the driver, and wakes the
  * gateway when a request arrives.
  *
+ * <p>It relies on {@code DataTransportPoller} passing each datagram to {@code onSetupMessage} or {@code onDataPacket}.
+ * No upstream issue is known.
+ *
  * <p>Opened and closed by the driver's conductor; the rest runs in the receiver's duty cycle.
  */
 public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
