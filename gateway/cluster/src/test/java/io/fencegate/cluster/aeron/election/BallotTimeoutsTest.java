@@ -3,8 +3,12 @@ package io.fencegate.cluster.aeron.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionFixture;
 import io.aeron.cluster.ElectionState;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The timeout that the consensus module reads in each state of an election. */
 class BallotTimeoutsTest {
@@ -18,5 +22,44 @@ class BallotTimeoutsTest {
             assertEquals(
                     state == ElectionState.FOLLOWER_BALLOT ? 500 : 250, consensus.electionTimeoutNs(), state::name);
         }
+    }
+
+    @Test
+    void aeronsVoterWaitsTwiceTheElectionTimeout(@TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final Runnable adjustment = adjustmentOf(member);
+            member.startElection();
+            member.requestVote();
+
+            assertEquals(500, member.timeIn(ElectionState.FOLLOWER_BALLOT, adjustment));
+        }
+    }
+
+    @Test
+    void aeronsCandidateWaitsOneElectionTimeout(@TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final Runnable adjustment = adjustmentOf(member);
+            member.context().random(new NominationDelays(0, ElectionFixture.MEMBERS, () -> 0));
+            member.startElection();
+            member.completeCanvass();
+            member.timeIn(ElectionState.NOMINATE, adjustment);
+
+            assertEquals(250, member.timeIn(ElectionState.CANDIDATE_BALLOT, adjustment));
+        }
+    }
+
+    @Test
+    void withoutTheAdjustmentAeronsVoterGivesUpAsEarlyAsItsCandidate(@TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            member.startElection();
+            member.requestVote();
+
+            assertEquals(250, member.timeIn(ElectionState.FOLLOWER_BALLOT, () -> {}));
+        }
+    }
+
+    private static Runnable adjustmentOf(final ElectionFixture member) {
+        final BallotTimeouts ballots = new BallotTimeouts(member.context());
+        return () -> ballots.onDutyCycle(member.state().code());
     }
 }

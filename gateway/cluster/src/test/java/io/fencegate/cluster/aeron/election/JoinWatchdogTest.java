@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ElectionState;
+import io.fencegate.testsupport.Bytecode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,5 +50,18 @@ class JoinWatchdogTest {
 
         assertFalse(watch.isStuck(0));
         assertFalse(watch.isStuck(6 * JoinWatchdog.TIMEOUT_MS));
+    }
+
+    @Test
+    void aeronWaitsForTheServiceInTheWatchedStatesWithoutATimeout() {
+        final String election = "io.aeron.cluster.Election";
+        final String agent = "io.aeron.cluster.ConsensusModuleAgent";
+        assertTrue(Bytecode.of(election, "followerLogAwait").contains("tryJoinLogAsFollower"));
+        assertTrue(Bytecode.of(election, "followerCatchupAwait").contains("tryJoinLogAsFollower"));
+        assertTrue(Bytecode.of(agent, "tryJoinLogAsFollower").contains("awaitServicesReady"));
+
+        final String wait = Bytecode.of(agent, "awaitServicesReady");
+        assertTrue(wait.contains("ServiceAck.hasReached"), wait);
+        assertFalse(wait.contains("Clock") || wait.contains("Timeout"), wait);
     }
 }

@@ -3,10 +3,15 @@ package io.fencegate.cluster.aeron.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.cluster.ElectionFixture;
+import io.aeron.cluster.ElectionState;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +33,21 @@ class NominationDelaysTest {
             }
         }
         assertEquals(members, firsts.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aeronNominatesInTheMembersSlot(final int slot, @TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            member.context().random(new NominationDelays(0, ElectionFixture.MEMBERS, () -> slot));
+            member.startElection();
+            member.completeCanvass();
+
+            final long delayMs = member.timeIn(ElectionState.NOMINATE, () -> {});
+
+            assertEquals(ElectionState.CANDIDATE_BALLOT, member.state());
+            assertTrue(delayMs >= 50 * slot && delayMs <= 50 * slot + 13, "delayMs=" + delayMs);
+        }
     }
 
     private static double[] delaysMs(final int members, final long term) {

@@ -1,0 +1,166 @@
+package io.aeron.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.Counter;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.service.Cluster;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
+import org.agrona.UnsafeApi;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.CountedErrorHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersManager;
+
+/**
+ * Runs Aeron's own election for member 0 of three, in term 0, with a manual clock and without a media driver. It is in
+ * Aeron's package because the election is package-private. What the member sends is dropped, and its errors are thrown.
+ */
+public final class ElectionFixture implements AutoCloseable {
+    public static final int MEMBERS = 3;
+    public static final long ELECTION_TIMEOUT_MS = 250;
+
+    private static final int COUNTERS_MAX = 8;
+
+    private final CountersManager counters = new CountersManager(
+            new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * CountersManager.METADATA_LENGTH)),
+            new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * CountersManager.COUNTER_LENGTH)));
+    private final ConsensusModule.Context context = new ConsensusModule.Context();
+    private final RecordingLog recordingLog;
+
+    /** Its constructor needs a media driver, so only the fields that an election reads are set. */
+    private final ConsensusModuleAgent agent =
+            (ConsensusModuleAgent) UnsafeApi.allocateInstance(ConsensusModuleAgent.class);
+
+    private Election election;
+    private long nowMs;
+
+    /** Creates a member that leads term 0. */
+    public ElectionFixture(final Path directory) throws IOException {
+        recordingLog = new RecordingLog(directory.toFile(), true);
+        recordingLog.appendTerm(0, 0, 0, 0);
+        context.clusterMemberId(0)
+                .clusterClock(() -> nowMs)
+                .epochClock(() -> nowMs)
+                .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(ELECTION_TIMEOUT_MS))
+                .electionStatusIntervalNs(Long.MAX_VALUE)
+                .appVersionValidator(AppVersionValidator.SEMANTIC_VERSIONING_VALIDATOR)
+                .electionStateCounter(newCounter())
+                .electionCounter(newCounter())
+                .commitPositionCounter(newCounter())
+                .countedErrorHandler(new CountedErrorHandler(LangUtil::rethrowUnchecked, newCounter()))
+                .recordingLog(recordingLog)
+                .nodeStateFile(new NodeStateFile(directory.toFile(), true, 0));
+        set(agent, "ctx", context);
+        set(agent, "clusterClock", context.clusterClock());
+        set(agent, "clusterRoleCounter", newCounter());
+        set(agent, "clusterMemberByIdMap", new Int2ObjectHashMap<ClusterMember>());
+        set(agent, "commitPosition", context.commitPositionCounter());
+        set(agent, "recordingLog", recordingLog);
+        set(agent, "recoveryPlan", new RecordingLog.RecoveryPlan(0, 0, 0, 0, new ArrayList<>(), null));
+        agent.role(Cluster.Role.LEADER);
+    }
+
+    public ConsensusModule.Context context() {
+        return context;
+    }
+
+    public boolean isLeader() {
+        return agent.role() == Cluster.Role.LEADER;
+    }
+
+    public ElectionState state() {
+        return ElectionState.get(context.electionStateCounter());
+    }
+
+    /** Starts an election, and runs it until it canvasses. */
+    public void startElection() {
+        final ClusterMember[] members = ClusterMember.parse(IntStream.range(0, MEMBERS)
+                .mapToObj(id -> id + ",localhost:0".repeat(5))
+                .collect(Collectors.joining("|")));
+        final Int2ObjectHashMap<ClusterMember> byId = new Int2ObjectHashMap<>();
+        ClusterMember.addClusterMemberIds(members, byId);
+        election =
+                new Election(true, -1, 0, 0, 0, 0, members, byId, members[0], new ConsensusPublisher(), context, agent);
+        set(agent, "election", election);
+        election.doWork(context.clusterClock().timeNanos());
+    }
+
+    /** Puts the election into a state whose entry would need a media driver. */
+    public void skipTo(final ElectionState state) {
+        set(election, "state", state);
+        context.electionStateCounter().set(state.code());
+    }
+
+    /** Tells the member that the others have the same log, and runs the election until it waits to nominate itself. */
+    public void completeCanvass() {
+        for (int member = 1; member < MEMBERS; member++) {
+            election.onCanvassPosition(0, 0, 0, member, ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        }
+        election.doWork(context.clusterClock().timeNanos());
+    }
+
+    /** Delivers member 1's request for a vote in term 1. */
+    public void requestVote() {
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
+        new RequestVoteEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .candidateTermId(1)
+                .candidateMemberId(1);
+        receive(message, message.capacity());
+    }
+
+    /** Delivers a message of the consensus stream. */
+    public void receive(final DirectBuffer message, final int length) {
+        new ConsensusAdapter(null, agent).onFragment(message, 0, length, null);
+    }
+
+    /**
+     * Runs a duty cycle every millisecond until the election leaves a state, and returns the milliseconds that passed.
+     *
+     * @param afterDutyCycle runs at the start, and after each duty cycle
+     */
+    public long timeIn(final ElectionState state, final Runnable afterDutyCycle) {
+        assertEquals(state, state());
+        final long startMs = nowMs;
+        afterDutyCycle.run();
+        while (state() == state) {
+            nowMs++;
+            assertTrue(nowMs - startMs < 10 * ELECTION_TIMEOUT_MS, "the election does not leave its state");
+            election.doWork(context.clusterClock().timeNanos());
+            afterDutyCycle.run();
+        }
+        return nowMs - startMs;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(context.nodeStateFile(), recordingLog);
+    }
+
+    private Counter newCounter() {
+        return new Counter(counters, counters.allocate("test"));
+    }
+
+    private static void set(final Object target, final String name, final Object value) {
+        try {
+            final Field field = target.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            field.set(target, value);
+        } catch (final ReflectiveOperationException changed) {
+            throw new AssertionError("Aeron has changed the field " + name, changed);
+        }
+    }
+}
