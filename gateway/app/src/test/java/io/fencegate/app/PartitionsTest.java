@@ -127,8 +127,15 @@ class PartitionsTest {
     void aStoppedPartitionDelaysNoOther() throws Exception {
         final int port = PortFinder.inARow("localhost", 4);
         final String key = directory.resolve("first").resolve("seal.key").toString();
+        // With Aeron's own timeouts, a server exits after a pause of 10 s, which a busy machine can reach here.
+        final String[] pausable = {
+            "--set=seal.key.file=" + key,
+            "--set=aeron.client.liveness.timeout=60s",
+            "--set=aeron.publication.unblock.timeout=90s",
+            "--set=aeron.driver.timeout=60000"
+        };
         try (Spawned first = up("first", partition("0/2", port));
-                Spawned second = up("second", partition("1/2", port + 2, "--set", "seal.key.file=" + key));
+                Spawned second = up("second", partition("1/2", port + 2, pausable));
                 FencegateConnection gate = FencegateConnection.connect("fencegate:local?timeout=60s&dir="
                         + directory.resolve("first") + "&gateway=localhost:" + port + ";localhost:" + (port + 2));
                 HeldLock healthy = gate.lock(OF_FIRST).acquire();
