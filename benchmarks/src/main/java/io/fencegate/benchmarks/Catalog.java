@@ -2,8 +2,6 @@ package io.fencegate.benchmarks;
 
 import io.fencegate.benchmarks.epsilon.EpsilonBenchmark;
 import io.fencegate.benchmarks.latency.DisturbedBenchmark;
-import io.fencegate.benchmarks.latency.FirstWritesBenchmark;
-import io.fencegate.benchmarks.latency.MatrixBenchmark;
 import io.fencegate.benchmarks.latency.MemberAllocationBenchmark;
 import io.fencegate.benchmarks.latency.OfferedLoadBenchmark;
 import io.fencegate.benchmarks.latency.RoundTripBenchmark;
@@ -44,9 +42,7 @@ final class Catalog {
             new LockMemoryBenchmark(HOME),
             new RecoveryBenchmark(),
             new RestartBenchmark(),
-            new FirstWritesBenchmark(),
             new StepsBenchmark(),
-            new MatrixBenchmark(),
             new OfferedLoadBenchmark(HOME),
             new TailBenchmark(HOME),
             new ProxyBenchmark(HOME),

@@ -1,13 +1,15 @@
 package io.fencegate.benchmarks.epsilon;
 
+import io.fencegate.app.Fencegate;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.benchmarks.run.RoleProcesses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 
 /**
  * The shipped role {@code gateway} in a JVM that never collects, and the shipped role {@code driver} beside it in a process
@@ -25,18 +27,23 @@ final class EpsilonGateway implements AutoCloseable {
     private static final String OUT_OF_MEMORY = "OutOfMemoryError";
 
     private final HeapLog heap;
-    private final RoleProcesses roles;
+    private final LocalDeployment deployment;
+    private final ServerProcess driver;
     private final ServerProcess gateway;
 
-    /**
-     * Starts both, and waits until they are ready.
-     *
-     * @param directory of the system, empty
-     */
+    /** Starts both in an empty directory, and waits until they are ready. */
     EpsilonGateway(final Path directory) {
         heap = new HeapLog(directory.resolve("heap.log"));
-        roles = new RoleProcesses(directory);
-        gateway = roles.gateway(flags());
+        deployment = LocalDeployment.open(directory, "");
+        try {
+            driver = deployment.startServer("driver", "driver");
+            final List<String> main = List.of(
+                    Fencegate.class.getName(), "gateway", "--floor", "0", "--attached", "--dir", directory.toString());
+            gateway = deployment.awaitServer(deployment.launchWorker("gateway", flags(), main));
+        } catch (final RuntimeException failed) {
+            deployment.close();
+            throw failed;
+        }
     }
 
     private List<String> flags() {
@@ -60,7 +67,7 @@ final class EpsilonGateway implements AutoCloseable {
 
     /** Directory of the media driver. */
     String aeronDirectory() {
-        return roles.aeronDirectory();
+        return driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
     }
 
     /** Channel of the gateway. */
@@ -97,6 +104,6 @@ final class EpsilonGateway implements AutoCloseable {
 
     @Override
     public void close() {
-        roles.close();
+        CloseHelper.closeAll(gateway.process(), deployment);
     }
 }

@@ -57,15 +57,6 @@ class LatencyBenchmarksTest {
     }
 
     @Test
-    @Tag("full")
-    void theFirstWritesOfAGatewayProcess() throws Exception {
-        final List<Measure> rows = run(new FirstWritesBenchmark(), () -> false);
-        assertEquals(6, rows.size());
-        rows.forEach(row -> assertEquals(Outcome.REPORTED, row.outcome(), row::toString));
-        rows.forEach(row -> assertTrue(row.figures().get(0).spread().median() > 0, row::toString));
-    }
-
-    @Test
     void aStoppedRunTellsWhatItHas() throws Exception {
         final AtomicInteger asked = new AtomicInteger();
         final List<Measure> rows = run(RoundTripBenchmark.ipc(), () -> asked.incrementAndGet() > 5);

@@ -59,17 +59,6 @@ class LoadRunTest {
     }
 
     @Test
-    void aTableHasALineForEachLoad() {
-        final Measure good = LoadRun.evaluate(LOAD, 1_000, result(10_000, 10 * SECOND_NS, true), false);
-        final Measure bad = LoadRun.evaluate(LOAD, 1_000, result(10_000, 11 * SECOND_NS, true), false);
-        final List<String> lines =
-                LoadTable.markdown(List.of(good, bad)).lines().toList();
-        assertEquals(4, lines.size());
-        assertTrue(lines.get(2).contains("| 1.0 | 1.0 | 1.0 | 1.0 | 1.0 | 1.0 | 1000 | measured |"), lines.get(2));
-        assertTrue(lines.get(3).contains("| failed | the rate was missed"), lines.get(3));
-    }
-
-    @Test
     void severalWritersAreSyncedAndAnsweredInBothLoops(@TempDir final Path directory) throws Exception {
         final Run run = new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {});
         final List<Measure> rows =

@@ -32,7 +32,6 @@ import org.agrona.CloseHelper;
  * as in a gateway whose line has a core of its own.
  */
 public final class GatewayUnderTest implements SystemUnderTest {
-
     private static final String RESOURCE = "benchmarks/";
 
     private final List<FencegateClient> clients = new ArrayList<>();
