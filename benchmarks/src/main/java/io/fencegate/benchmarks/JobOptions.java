@@ -1,8 +1,8 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.benchmarks.latency.system.Transport;
-import io.fencegate.benchmarks.peers.JobsSize;
 import io.fencegate.benchmarks.peers.PeersSize;
+import io.fencegate.benchmarks.peers.jobs.JobsSize;
+import io.fencegate.benchmarks.run.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

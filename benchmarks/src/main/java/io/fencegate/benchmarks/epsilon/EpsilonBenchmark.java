@@ -1,13 +1,13 @@
 package io.fencegate.benchmarks.epsilon;
 
+import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.DiskSpace;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WriteStream;
-import io.fencegate.benchmarks.throughput.DiskSpace;
-import io.fencegate.benchmarks.throughput.ResponseTimeout;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import java.io.IOException;

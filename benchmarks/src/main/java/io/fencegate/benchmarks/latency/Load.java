@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.storage.durability.Durability;
 import java.util.Locale;
 

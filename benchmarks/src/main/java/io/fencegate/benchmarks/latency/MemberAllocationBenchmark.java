@@ -2,12 +2,12 @@ package io.fencegate.benchmarks.latency;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.benchmarks.latency.system.LocalMembers;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;

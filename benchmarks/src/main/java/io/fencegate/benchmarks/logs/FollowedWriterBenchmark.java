@@ -1,12 +1,12 @@
 package io.fencegate.benchmarks.logs;
 
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.load.ClosedLoop;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;

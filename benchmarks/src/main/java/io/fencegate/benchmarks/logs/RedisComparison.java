@@ -1,10 +1,10 @@
 package io.fencegate.benchmarks.logs;
 
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.harness.Paired;
 import java.util.ArrayList;
 import java.util.Collections;

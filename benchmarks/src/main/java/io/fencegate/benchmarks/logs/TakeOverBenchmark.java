@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.logs;
 
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;

@@ -2,7 +2,7 @@ package io.fencegate.benchmarks.logs;
 
 import io.aeron.CommonContext;
 import io.fencegate.assembly.process.Components;
-import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
@@ -11,7 +11,7 @@ import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.RedisServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.peers;
 
 /** What an acknowledged write survives: only like is put beside like. */
-enum DurabilityClass {
+public enum DurabilityClass {
     /** The death of the server's process, and not the loss of power; of Hazelcast not even that, as its row says. */
     PAGE_CACHE("page cache"),
     /** The loss of power: it is synced to the disk before it is acknowledged. */
@@ -13,7 +13,7 @@ enum DurabilityClass {
         this.words = words;
     }
 
-    boolean isSynced() {
+    public boolean isSynced() {
         return this == SYNCED;
     }
 

@@ -22,7 +22,7 @@ import org.HdrHistogram.Histogram;
  * @param ours one series for each profile and transport
  * @param roundsWanted how many rounds there should be
  */
-record PeerLine(
+public record PeerLine(
         String version,
         String operation,
         String unlike,
@@ -31,8 +31,8 @@ record PeerLine(
         List<Series> ours,
         int roundsWanted) {
     /** One sample of each round. */
-    record Series(String title, List<Sample> samples) {
-        List<Block> blocks() {
+    public record Series(String title, List<Sample> samples) {
+        public List<Block> blocks() {
             return samples.stream().map(Sample::block).toList();
         }
 
@@ -56,7 +56,7 @@ record PeerLine(
                     100 * samples.stream().mapToDouble(cores).average().orElse(0));
         }
 
-        String cpuNote() {
+        public String cpuNote() {
             return "CPU of " + title + ": server " + cpuPercent(Sample::serverCores) + " %, clients "
                     + cpuPercent(Sample::clientCores) + " %";
         }

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param lock what its lock is, or null if it grants none
  * @param isQuickStart whether its server starts within seconds
  */
-record PeerSystem(
+public record PeerSystem(
         String name,
         String title,
         String adapter,
@@ -26,12 +26,12 @@ record PeerSystem(
         String unlike,
         String lock,
         boolean isQuickStart) {
-    PeerSystem {
+    public PeerSystem {
         writes = Map.copyOf(writes);
     }
 
     /** Returns what is not installed and how to install it, or null. */
-    String missing(final Libraries libraries) {
+    public String missing(final Libraries libraries) {
         final String program = server.missing();
         if (program == null && libraries.classPathOf(name) != null) {
             return null;
@@ -46,7 +46,7 @@ record PeerSystem(
     }
 
     /** The classes that it has, weaker first. */
-    List<DurabilityClass> classes() {
+    public List<DurabilityClass> classes() {
         return List.of(DurabilityClass.values()).stream()
                 .filter(writes::containsKey)
                 .toList();

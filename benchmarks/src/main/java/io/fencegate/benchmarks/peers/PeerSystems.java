@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The systems that are measured beside ours. */
-final class PeerSystems {
+public final class PeerSystems {
     private PeerSystems() {}
 
     /** The names, in the order of the table. */
@@ -41,7 +41,7 @@ final class PeerSystems {
     }
 
     /** The peers of whole jobs. Redis and Valkey append each write to a stream there, and grant locks. */
-    static List<PeerSystem> ofJobs(final Programs programs, final Libraries libraries) {
+    public static List<PeerSystem> ofJobs(final Programs programs, final Libraries libraries) {
         final String streams = "io.fencegate.benchmarks.peers.redis.RedisStreamPeer";
         return List.of(
                 redis("redis", "Redis", programs).withAdapter(streams),

@@ -39,7 +39,7 @@ public record PeersSize(
     private static final int LENGTH = 64;
     private static final int ROUNDS = 10;
     private static final List<Integer> RATES = List.of(0, 200);
-    static final List<String> PROFILES =
+    public static final List<String> PROFILES =
             Runtime.getRuntime().availableProcessors() < 2 ? List.of("laptop") : List.of("laptop", "pinned");
 
     /** A spinning server is stopped for several blocks in a row, which must stay well below Aeron's timeouts. */

@@ -14,14 +14,14 @@ import java.util.function.BooleanSupplier;
  * @param blockNs how long a block lasts
  * @param stopped turns true when the run shall end
  */
-record Rounds(int warmups, int rounds, long blockNs, BooleanSupplier stopped) {
+public record Rounds(int warmups, int rounds, long blockNs, BooleanSupplier stopped) {
     /** One that takes its turns. */
     @FunctionalInterface
-    interface Turn {
+    public interface Turn {
         Sample block(long durationNs) throws Exception;
     }
 
-    Rounds {
+    public Rounds {
         if (warmups < 0 || rounds < 1 || blockNs < 1) {
             throw new IllegalArgumentException(
                     "nothing to measure: warmups=" + warmups + " rounds=" + rounds + " blockNs=" + blockNs);
@@ -29,7 +29,7 @@ record Rounds(int warmups, int rounds, long blockNs, BooleanSupplier stopped) {
     }
 
     /** Measures. @return for each subject, in order, a block of each round */
-    List<List<Sample>> run(final List<? extends Turn> turns) throws Exception {
+    public List<List<Sample>> run(final List<? extends Turn> turns) throws Exception {
         final List<List<Sample>> blocks = new ArrayList<>();
         turns.forEach(turn -> blocks.add(new ArrayList<>()));
         for (int round = -warmups; round < rounds; round++) {

@@ -32,7 +32,7 @@ public final class WarmUp {
 
     /** Loads a subject for one block. */
     @FunctionalInterface
-    interface Load {
+    public interface Load {
         Sample block(MeasuredSystem subject, long durationNs) throws Exception;
     }
 
@@ -42,7 +42,7 @@ public final class WarmUp {
     }
 
     /** Loads the subjects in turns, until each is warm or has had {@code max}. Returns their warm-ups. */
-    static List<WarmUp> inTurns(
+    public static List<WarmUp> inTurns(
             final List<MeasuredSystem> subjects, final Duration max, final BooleanSupplier stopped, final Load load)
             throws Exception {
         final List<WarmUp> warmUps =
@@ -76,7 +76,7 @@ public final class WarmUp {
         quietBlocks = compilerNs <= COMPILER_SHARE_MAX * block.elapsedNs() ? quietBlocks + 1 : 0;
     }
 
-    boolean isSettled() {
+    public boolean isSettled() {
         return operations >= OPERATIONS_MIN && quietBlocks >= QUIET_BLOCKS_MIN;
     }
 

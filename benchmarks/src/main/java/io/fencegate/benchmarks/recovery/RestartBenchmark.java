@@ -1,7 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
 import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -9,6 +8,7 @@ import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import io.fencegate.journal.JournalCheckpoint;

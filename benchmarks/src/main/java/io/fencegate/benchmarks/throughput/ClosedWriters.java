@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.throughput;
 
-import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import java.util.List;

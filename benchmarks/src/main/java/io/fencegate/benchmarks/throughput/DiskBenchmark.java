@@ -1,12 +1,14 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.DiskSpace;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Run;

@@ -1,16 +1,18 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.DiskSpace;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;

@@ -6,13 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
+import io.fencegate.benchmarks.run.DiskSpace;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Forcing;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;

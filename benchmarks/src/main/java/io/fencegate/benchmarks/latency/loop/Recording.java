@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency.loop;
 
-import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

@@ -4,8 +4,10 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
+import io.fencegate.benchmarks.local.FreeEndpoints;
+import io.fencegate.benchmarks.local.GatedIdleStrategy;
 import io.fencegate.benchmarks.peers.server.EchoServer;
-import io.fencegate.benchmarks.run.GatedIdleStrategy;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -43,7 +45,11 @@ public final class EchoBaseline implements SystemUnderTest {
         driver = config.driver();
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()));
         try {
-            final List<String> channels = driver.transport().channels();
+            final List<String> channels = driver.transport() == Transport.IPC
+                    ? List.of("aeron:ipc", "aeron:ipc")
+                    : FreeEndpoints.find(2).stream()
+                            .map(endpoint -> "aeron:udp?endpoint=" + endpoint)
+                            .toList();
             final String pingChannel = channels.get(0);
             final String pongChannel = channels.get(1);
             final Subscription requests = aeron.addSubscription(pingChannel, EchoServer.PING_STREAM);

@@ -1,9 +1,10 @@
 package io.fencegate.benchmarks.latency.system;
 
 import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
-import io.fencegate.benchmarks.run.FreeEndpoints;
-import io.fencegate.benchmarks.run.GatedIdleStrategy;
-import io.fencegate.benchmarks.run.WriteStream;
+import io.fencegate.benchmarks.local.FreeEndpoints;
+import io.fencegate.benchmarks.local.GatedIdleStrategy;
+import io.fencegate.benchmarks.local.WriteStream;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;

@@ -1,12 +1,12 @@
 package io.fencegate.benchmarks.peers.client;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.peers.load.FencedWrites;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.server.ServerGroup;
-import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;

@@ -2,7 +2,7 @@ package io.fencegate.benchmarks.peers.server;
 
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.benchmarks.run.FreeEndpoints;
+import io.fencegate.benchmarks.local.FreeEndpoints;
 import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.tuning.Profile;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.throughput;
+package io.fencegate.benchmarks.run;
 
 import io.fencegate.codecs.JournalLimits;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package io.fencegate.benchmarks.run;
+package io.fencegate.benchmarks.local;
 
+import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;

@@ -1,5 +1,7 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
+import io.fencegate.benchmarks.peers.Rounds;
+import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;

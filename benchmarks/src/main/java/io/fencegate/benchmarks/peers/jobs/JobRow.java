@@ -1,9 +1,10 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
+import io.fencegate.benchmarks.peers.PeerLine;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;

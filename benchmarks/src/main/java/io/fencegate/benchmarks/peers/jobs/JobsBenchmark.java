@@ -1,13 +1,15 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.PeerSystem;
+import io.fencegate.benchmarks.peers.PeerSystems;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,17 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.Fencegate;
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
+import io.fencegate.benchmarks.peers.DurabilityClass;
+import io.fencegate.benchmarks.peers.PeerSystem;
+import io.fencegate.benchmarks.peers.PeerSystems;
+import io.fencegate.benchmarks.peers.PeersSize;
+import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.fake.FakePeer;
 import io.fencegate.benchmarks.peers.fake.FakeServer;
@@ -19,6 +23,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

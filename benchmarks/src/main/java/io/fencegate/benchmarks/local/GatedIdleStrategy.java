@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.run;
+package io.fencegate.benchmarks.local;
 
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.run;
+package io.fencegate.benchmarks.local;
 
 import io.fencegate.storage.admission.Endpoints;
 import java.io.IOException;

@@ -1,6 +1,7 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
-import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.peers.PeersSize;
+import io.fencegate.benchmarks.run.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,16 +1,17 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
-import static io.fencegate.benchmarks.latency.system.Transport.IPC;
-import static io.fencegate.benchmarks.latency.system.Transport.UDP;
 import static io.fencegate.benchmarks.measure.Goal.atLeast;
 import static io.fencegate.benchmarks.measure.Goal.atMost;
 import static io.fencegate.benchmarks.measure.Goal.reported;
 import static io.fencegate.benchmarks.peers.DurabilityClass.PAGE_CACHE;
 import static io.fencegate.benchmarks.peers.DurabilityClass.SYNCED;
+import static io.fencegate.benchmarks.run.Transport.IPC;
+import static io.fencegate.benchmarks.run.Transport.UDP;
 
-import io.fencegate.benchmarks.latency.system.Transport;
 import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.peers.DurabilityClass;
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.run.Transport;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

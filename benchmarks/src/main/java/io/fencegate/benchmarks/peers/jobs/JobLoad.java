@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
 import java.util.List;
 

@@ -1,7 +1,8 @@
-package io.fencegate.benchmarks.peers;
+package io.fencegate.benchmarks.peers.jobs;
 
 import io.fencegate.assembly.process.Components;
-import io.fencegate.benchmarks.latency.system.Transport;
+import io.fencegate.benchmarks.peers.DurabilityClass;
+import io.fencegate.benchmarks.peers.PeerSystem;
 import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
@@ -10,6 +11,7 @@ import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.tuning.cpu.CpuList;
 import java.io.IOException;
 import java.nio.file.Files;

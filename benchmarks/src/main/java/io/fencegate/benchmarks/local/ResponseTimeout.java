@@ -1,6 +1,5 @@
-package io.fencegate.benchmarks.throughput;
+package io.fencegate.benchmarks.local;
 
-import io.fencegate.benchmarks.run.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
