@@ -36,7 +36,7 @@ public final class Bench extends RootCommand {
         return new CommandLine(new Bench())
                 .addSubcommand(
                         "bench",
-                        new CommandLine(new BenchCommand(terminal, Catalog.all(), interruption))
+                        new CommandLine(new BenchCommand(terminal, Catalog::all, interruption))
                                 .addSubcommand(new JmhCommand(terminal, interruption))
                                 .addSubcommand(new CommandLine(new LatencyCommand(terminal, interruption))
                                         .setCaseInsensitiveEnumValuesAllowed(true))

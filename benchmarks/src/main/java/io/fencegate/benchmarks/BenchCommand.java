@@ -2,12 +2,9 @@ package io.fencegate.benchmarks;
 
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.logs.DiskUseBenchmark;
-import io.fencegate.benchmarks.measure.Goal;
-import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -17,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +40,7 @@ final class BenchCommand implements Callable<Integer> {
     private static final int DISK_SECONDS_MAX = 86_400;
 
     private final Terminal terminal;
-    private final List<Benchmark> benchmarks;
+    private final IntFunction<List<NamedBenchmark>> catalog;
     private final Interruption interruption;
 
     @Mixin
@@ -77,15 +75,18 @@ final class BenchCommand implements Callable<Integer> {
     @Mixin
     private IdleOptions idle;
 
-    BenchCommand(final Terminal terminal, final List<Benchmark> benchmarks, final Interruption interruption) {
+    /** The catalog lists the benchmarks for a value of {@code --disk-seconds}, or for 0 without that option. */
+    BenchCommand(
+            final Terminal terminal, final IntFunction<List<NamedBenchmark>> catalog, final Interruption interruption) {
         this.terminal = terminal;
-        this.benchmarks = benchmarks;
+        this.catalog = catalog;
         this.interruption = interruption;
     }
 
     @Override
     public Integer call() throws IOException {
-        final List<Benchmark> chosen = chosen();
+        final List<NamedBenchmark> benchmarks = catalog.apply(diskSeconds == null ? 0 : diskSeconds);
+        final List<NamedBenchmark> chosen = chosen(benchmarks);
         if (isList) {
             benchmarks.forEach(benchmark -> terminal.print(
                     String.format("%-12s %-8s %s", benchmark.name(), String.join(" ", benchmark.goals()), benchmark.description())));
@@ -98,31 +99,25 @@ final class BenchCommand implements Callable<Integer> {
             options.check("--disk-seconds", diskSeconds, 1, DISK_SECONDS_MAX);
         }
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
-        final Report report = options.begin(
+        final Idling idling = idle.idling();
+        final Runner runner = options.begin(
                 "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT),
                 terminal,
                 interruption,
                 isFull ? dated() : null);
-        for (final Benchmark benchmark : chosen) {
-            report.measure(
-                    benchmark.name(),
-                    effort,
-                    idle.idling(report.cores()),
-                    (diskSeconds != null && benchmark instanceof DiskUseBenchmark disk ? disk.lasting(diskSeconds) : benchmark)::run,
-                    (outcome, reason) -> broken(benchmark, outcome, reason));
-        }
-        return report.show();
+        chosen.forEach(benchmark -> runner.run(benchmark, effort, idling));
+        return runner.finish();
     }
 
-    private List<Benchmark> chosen() {
-        final List<Benchmark> chosen = new ArrayList<>();
+    private List<NamedBenchmark> chosen(final List<NamedBenchmark> benchmarks) {
+        final List<NamedBenchmark> chosen = new ArrayList<>();
         for (final String name : names) {
-            final List<Benchmark> named = benchmarks.stream()
+            final List<NamedBenchmark> named = benchmarks.stream()
                     .filter(benchmark -> benchmark.name().equals(name) || benchmark.name().startsWith(name + "-"))
                     .toList();
             if (named.isEmpty()) {
                 throw options.wrong("no such benchmark: " + name + "; choose one of: "
-                        + benchmarks.stream().map(Benchmark::name).collect(Collectors.joining(", ")));
+                        + benchmarks.stream().map(NamedBenchmark::name).collect(Collectors.joining(", ")));
             }
             chosen.addAll(named);
         }
@@ -130,15 +125,9 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private static Path dated() {
-        return Path.of(System.getProperty("fencegate.home", "."), "benchmarks", "results")
+        return Installation.home()
+                .resolve("benchmarks/results")
                 .resolve(LocalDateTime.now(ZoneOffset.UTC).format(FOLDER_TIME) + "-jdk"
                         + Runtime.version().feature());
-    }
-
-    private static List<Measure> broken(final Benchmark benchmark, final Outcome outcome, final String reason) {
-        final List<String> ids = benchmark.goals().isEmpty() ? List.of("") : benchmark.goals();
-        return ids.stream()
-                .map(id -> new Measure(id, benchmark.description(), Goal.reported(), outcome, List.of(), List.of(reason)))
-                .toList();
     }
 }

@@ -18,16 +18,10 @@ final class IdleOptions {
                     + " spin with two cores or more, else yield).")
     private String idle;
 
-    /**
-     * What the user chose, or else what suits the machine.
-     *
-     * @param cores of the machine
-     * @return the idling
-     * @throws ParameterException if there is no such
-     */
-    Idling idling(final int cores) {
+    /** Returns the chosen strategy, or else the one that suits the machine. */
+    Idling idling() {
         if (idle == null) {
-            return Idling.fitting(cores);
+            return Idling.fitting();
         }
         try {
             return Idling.valueOf(idle.toUpperCase(Locale.ROOT));

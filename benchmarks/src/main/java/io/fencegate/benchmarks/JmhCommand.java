@@ -1,7 +1,6 @@
 package io.fencegate.benchmarks;
 
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
@@ -68,15 +67,12 @@ final class JmhCommand implements Callable<Integer> {
         options.check("--iteration", iterationMs, 1, 60_000);
         options.check("--forks", forks, 1, 100);
         final List<Step> steps = chosen();
-        final Report report = options.begin("Steps of a write", terminal, interruption);
-        report.measure(
-                "steps",
+        final Runner runner = options.begin("Steps of a write", terminal, interruption);
+        runner.run(
+                new NamedBenchmark("steps", "steps of a write", run -> measure(run, steps)),
                 Effort.FULL,
-                Idling.fitting(report.cores()),
-                run -> measure(run, steps),
-                (outcome, reason) -> List.of(
-                        new Measure("", "steps of a write", Goal.reported(), outcome, List.of(), List.of(reason))));
-        return report.show();
+                Idling.fitting());
+        return runner.finish();
     }
 
     private List<Measure> measure(final Run run, final List<Step> steps) throws Exception {

@@ -3,9 +3,10 @@ package io.fencegate.benchmarks;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.latency.Load;
 import io.fencegate.benchmarks.latency.LoadRun;
-import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.storage.durability.Durability;
@@ -106,18 +107,17 @@ final class LatencyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkAll();
-        final Report report = options.begin("Latencies", terminal, interruption);
+        final Idling idling = idle.idling();
+        final Runner runner = options.begin("Latencies", terminal, interruption);
         for (final Load load : loads()) {
-            report.measure(
-                    load.what(),
-                    Effort.FULL,
-                    idle.idling(report.cores()),
-                    run -> new LoadRun(run, TimeUnit.SECONDS.toNanos(warmup), TimeUnit.SECONDS.toNanos(seconds))
-                            .measure(load, rates == null ? List.of(Load.CLOSED) : rates),
-                    (outcome, reason) -> List.of(
-                            new Measure("", load.what(), Goal.reported(), outcome, List.of(), List.of(reason))));
+            runner.run(new NamedBenchmark(load.what(), load.what(), run -> measure(run, load)), Effort.FULL, idling);
         }
-        return report.show();
+        return runner.finish();
+    }
+
+    private List<Measure> measure(final Run run, final Load load) {
+        return new LoadRun(run, TimeUnit.SECONDS.toNanos(warmup), TimeUnit.SECONDS.toNanos(seconds))
+                .measure(load, rates == null ? List.of(Load.CLOSED) : rates);
     }
 
     private List<Load> loads() {

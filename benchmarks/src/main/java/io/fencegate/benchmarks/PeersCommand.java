@@ -3,17 +3,16 @@ package io.fencegate.benchmarks;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.measure.Goal;
-import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.PeersBenchmark;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.ReplicatedBenchmark;
 import io.fencegate.benchmarks.peers.jobs.JobsBenchmark;
 import io.fencegate.benchmarks.peers.jobs.JobsSize;
+import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -110,30 +109,24 @@ final class PeersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         check();
-        final Path home = Path.of(System.getProperty("fencegate.home", "."));
         final List<String> chosen = names.isEmpty() ? known() : names;
         final List<String> installable =
                 chosen.stream().filter(PeersSize.allNames()::contains).toList();
         if (isInstall && !installable.isEmpty()) {
-            install(home, installable);
+            install(installable);
         }
-        final Report report = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
-        final PeersSize size = PeersSize.of(chosen, writers(), length, seconds);
-        report.measure(
-                "peers",
-                Effort.FULL,
-                Idling.fitting(report.cores()),
-                benchmark(home, size),
-                (outcome, reason) -> List.of(new Measure(
-                        "", "the comparison with peers", Goal.reported(), outcome, List.of(), List.of(reason))));
-        return report.show(tables -> tables.get(PeersBenchmark.CHART));
+        final Runner runner = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
+        final Benchmark comparison = benchmark(PeersSize.of(chosen, writers(), length, seconds));
+        runner.run(new NamedBenchmark("peers", "the comparison with peers", comparison), Effort.FULL, Idling.fitting());
+        return runner.finish(PeersBenchmark.CHART);
     }
 
-    private Report.Measuring benchmark(final Path home, final PeersSize size) {
+    private Benchmark benchmark(final PeersSize size) {
+        final Installation checkout = Installation.ofCheckout();
         if (jobs.isChosen()) {
-            return JobsBenchmark.of(home, jobs.size(size))::run;
+            return new JobsBenchmark(checkout, jobs.size(size));
         }
-        return isReplicated ? ReplicatedBenchmark.of(home, size, windows())::run : PeersBenchmark.of(home, size)::run;
+        return isReplicated ? new ReplicatedBenchmark(checkout, size, windows()) : new PeersBenchmark(checkout, size);
     }
 
     private List<String> known() {
@@ -172,9 +165,9 @@ final class PeersCommand implements Callable<Integer> {
         }
     }
 
-    private static void install(final Path home, final List<String> chosen) throws IOException {
+    private static void install(final List<String> chosen) throws IOException {
         final List<String> command = new ArrayList<>();
-        command.add(home.resolve("benchmarks/peers/install").toString());
+        command.add(Installation.home().resolve("benchmarks/peers/install").toString());
         command.addAll(chosen);
         // Its words go where errors go: what is printed here is the result.
         final Process process = new ProcessBuilder(command)

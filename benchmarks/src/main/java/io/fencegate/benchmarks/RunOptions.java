@@ -4,12 +4,10 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.report.Environment;
-import io.fencegate.benchmarks.report.ResultsFolder;
+import io.fencegate.benchmarks.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -39,31 +37,20 @@ final class RunOptions {
     private Path directory;
 
     /**
-     * A run begins: its environment is looked at and shown, and Ctrl-C ends it from now on.
+     * Begins a run whose report has a title that starts with {@code what}.
      *
-     * @param what is measured, the beginning of the title
-     * @param terminal that shows it
-     * @param interruption that may end it
-     * @return takes the rows
-     * @throws IOException if the folder of the results cannot be made
-     * @throws CommandException if that folder holds something
+     * @throws CommandException if the results directory is not empty
      */
-    Report begin(final String what, final Terminal terminal, final Interruption interruption) throws IOException {
+    Runner begin(final String what, final Terminal terminal, final Interruption interruption) throws IOException {
         return begin(what, terminal, interruption, null);
     }
 
-    /** The same, kept in another folder where the user named none; in none if that is null too. */
-    Report begin(final String what, final Terminal terminal, final Interruption interruption, final Path otherwise)
+    /** The same, with the results directory to use if the user named none. */
+    Runner begin(final String what, final Terminal terminal, final Interruption interruption, final Path otherwise)
             throws IOException {
-        final Environment environment = Environment.look();
-        final Path folder = results != null ? results : otherwise;
         try {
-            return new Report(
-                    what,
-                    environment,
-                    directory,
-                    folder == null ? Optional.empty() : Optional.of(new ResultsFolder(folder, environment)),
-                    new Report.Reader(terminal, output.json(), interruption));
+            final Report report = new Report(what, results != null ? results : otherwise, terminal, output.json());
+            return new Runner(directory, terminal, interruption, report);
         } catch (final IllegalArgumentException notEmpty) {
             throw new CommandException(ExitCode.USAGE, notEmpty.getMessage());
         }

@@ -1,8 +1,7 @@
 package io.fencegate.benchmarks;
 
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.benchmarks.measure.Goal;
-import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.sequencer.AcquireBenchmark;
@@ -69,14 +68,12 @@ final class SequencerCommand implements Callable<Integer> {
         }
         options.check("--sync", fileSyncLevel, 0, 1);
         options.check("--messages", messages, 1, MESSAGES_MAX);
-        final Report report = options.begin("Leases", terminal, interruption);
-        report.measure(
-                "sequencer",
+        final Runner runner = options.begin("Leases", terminal, interruption);
+        final Benchmark leases = run -> AcquireBenchmark.measure(run, nodes, fileSyncLevel, messages);
+        runner.run(
+                new NamedBenchmark("sequencer", List.of("P8"), "leases, nodes=" + nodes, leases),
                 Effort.FULL,
-                isAwake ? Idling.YIELD : Idling.BACKOFF,
-                run -> AcquireBenchmark.measure(run, nodes, fileSyncLevel, messages),
-                (outcome, reason) -> List.of(new Measure(
-                        "P8", "leases, nodes=" + nodes, Goal.reported(), outcome, List.of(), List.of(reason))));
-        return report.show();
+                isAwake ? Idling.YIELD : Idling.BACKOFF);
+        return runner.finish();
     }
 }

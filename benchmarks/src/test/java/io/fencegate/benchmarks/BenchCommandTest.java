@@ -9,7 +9,6 @@ import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
-import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.io.ByteArrayOutputStream;
@@ -48,18 +47,18 @@ class BenchCommandTest {
 
     @Test
     void runsWhatWasChosenInThatOrder() {
-        final Benchmark one = benchmark("one", "P1", run -> List.of(SLOW));
-        final Benchmark two = benchmark("two", "P2", run -> List.of(SLOW));
+        final NamedBenchmark one = benchmark("one", "P1", run -> List.of(SLOW));
+        final NamedBenchmark two = benchmark("two", "P2", run -> List.of(SLOW));
         assertEquals(0, bench(List.of(one, two), "two", "one"));
         assertEquals(List.of("two", "one"), order);
     }
 
     @Test
     void aBenchmarkThatBreaksIsKeptAsFailedAndTheOthersAreMeasured(@TempDir final Path directory) throws IOException {
-        final Benchmark broken = benchmark("broken", "P9", run -> {
+        final NamedBenchmark broken = benchmark("broken", "P9", run -> {
             throw new IOException("no space left on device");
         });
-        final Benchmark wrong = benchmark("wrong", "P10", run -> {
+        final NamedBenchmark wrong = benchmark("wrong", "P10", run -> {
             throw new WrongResponseException("number=3 first=4");
         });
         final Path kept = directory.resolve("kept");
@@ -75,7 +74,7 @@ class BenchCommandTest {
 
     @Test
     void whatWasMeasuredBeforeCtrlCIsShownAndMarked() {
-        final Benchmark stopped = benchmark("stopped", "P1", run -> {
+        final NamedBenchmark stopped = benchmark("stopped", "P1", run -> {
             interruption.stop();
             return run.isStopped() ? List.of(SLOW.partial("stopped after blocks=1 of 12")) : List.of(SLOW);
         });
@@ -115,42 +114,24 @@ class BenchCommandTest {
                 .get("bench")
                 .getSubcommands()
                 .keySet());
-        Catalog.all().forEach(benchmark -> assertTrue(words.add(benchmark.name()), benchmark.name()));
+        Catalog.all(0).forEach(benchmark -> assertTrue(words.add(benchmark.name()), benchmark.name()));
     }
 
-    /** A rig of one goal that does what it is told. */
-    private Benchmark benchmark(final String name, final String goal, final Measuring measuring) {
-        return new Benchmark() {
-            @Override
-            public String name() {
-                return name;
-            }
-
-            @Override
-            public String description() {
-                return "what " + name + " measures";
-            }
-
-            @Override
-            public List<String> goals() {
-                return List.of(goal);
-            }
-
-            @Override
-            public List<Measure> run(final Run run) throws Exception {
-                order.add(name);
-                return measuring.measure(run);
-            }
-        };
+    /** A benchmark of one goal that records when it runs. */
+    private NamedBenchmark benchmark(final String name, final String goal, final Benchmark benchmark) {
+        return new NamedBenchmark(name, List.of(goal), "what " + name + " measures", run -> {
+            order.add(name);
+            return benchmark.run(run);
+        });
     }
 
-    private int bench(final Benchmark benchmark) {
+    private int bench(final NamedBenchmark benchmark) {
         return bench(List.of(benchmark));
     }
 
-    private int bench(final List<Benchmark> benchmarks, final String... words) {
+    private int bench(final List<NamedBenchmark> benchmarks, final String... words) {
         final Failures failures = new Failures(terminal());
-        return new CommandLine(new BenchCommand(terminal(), benchmarks, interruption))
+        return new CommandLine(new BenchCommand(terminal(), diskSeconds -> benchmarks, interruption))
                 .setParameterExceptionHandler(failures)
                 .setExecutionExceptionHandler(failures)
                 .execute(words);
@@ -170,11 +151,5 @@ class BenchCommandTest {
 
     private String err() {
         return err.toString(StandardCharsets.UTF_8);
-    }
-
-    /** What a rig does. */
-    @FunctionalInterface
-    private interface Measuring {
-        List<Measure> measure(Run run) throws Exception;
     }
 }

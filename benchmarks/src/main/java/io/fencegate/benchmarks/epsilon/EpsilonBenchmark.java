@@ -5,7 +5,6 @@ import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.DiskSpace;
-import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.client.ClientConfig;
@@ -45,23 +44,8 @@ public final class EpsilonBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "epsilon";
-    }
-
-    @Override
-    public String description() {
-        return "writes accepted by a gateway with a 128 MiB heap and no garbage collection";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P6");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
-        final long writes = wanted > 0 ? wanted : writes(run.effort());
+        final long writes = wanted > 0 ? wanted : run.byEffort(20_000L, 2_000_000L, EpsilonResult.GOAL);
         final Optional<String> lack = diskSpace.lacks(run.directory(), DiskSpace.journaled(writes, MESSAGE_LENGTH));
         if (lack.isPresent()) {
             return List.of(EpsilonResult.refused(lack.get()));
@@ -116,11 +100,7 @@ public final class EpsilonBenchmark implements Benchmark {
         long toldAt = stream.acknowledged();
         int turns = 0;
         while (stream.acknowledged() < last) {
-            int workCount = 0;
-            while (workCount < OFFERS_PER_TURN && stream.offered() < last && stream.offer()) {
-                workCount++;
-            }
-            workCount += stream.poll();
+            final int workCount = stream.offerUpTo(Math.min(last, stream.offered() + OFFERS_PER_TURN)) + stream.poll();
             turns++;
             if (turns % TURNS_PER_LOOK == 0 && (run.isStopped() || !gateway.isAlive())) {
                 return false;
@@ -132,13 +112,5 @@ public final class EpsilonBenchmark implements Benchmark {
             timeout.after(workCount);
         }
         return true;
-    }
-
-    private static long writes(final Effort effort) {
-        return switch (effort) {
-            case SMOKE -> 20_000;
-            case QUICK -> 2_000_000;
-            case FULL -> EpsilonResult.GOAL;
-        };
     }
 }

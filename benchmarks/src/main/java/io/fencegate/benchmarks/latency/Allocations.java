@@ -71,7 +71,10 @@ final class Allocations {
         final long bytesAll = blocks.stream().mapToLong(bytes).sum();
         final long messagesAll = blocks.stream().mapToLong(messages).sum();
         final double mean = (double) bytesAll / messagesAll;
-        final Spread spread = new Spread(mean, least(blocks, bytes, messages), greatest(blocks, bytes, messages));
+        final Spread each = Spread.of(blocks.stream()
+                .mapToDouble(block -> (double) bytes.applyAsLong(block) / messages.applyAsLong(block))
+                .toArray());
+        final Spread spread = new Spread(mean, each.min(), each.max());
         final Measure row = Measure.value("P5", what, goal, new Figure("bytes per write", spread, "bytes"))
                 .withNote("mean of all blocks: bytes=" + bytesAll + " writes=" + messagesAll + " blocksWithout="
                         + blocks.stream()
@@ -79,21 +82,5 @@ final class Allocations {
                                 .count() + " of "
                         + blocks.size());
         return blocks.size() == blocksWanted ? row : row.partial("stopped after blocks=" + blocks.size());
-    }
-
-    private static <T> double least(
-            final List<T> blocks, final ToLongFunction<T> bytes, final ToLongFunction<T> messages) {
-        return blocks.stream()
-                .mapToDouble(block -> (double) bytes.applyAsLong(block) / messages.applyAsLong(block))
-                .min()
-                .orElse(0);
-    }
-
-    private static <T> double greatest(
-            final List<T> blocks, final ToLongFunction<T> bytes, final ToLongFunction<T> messages) {
-        return blocks.stream()
-                .mapToDouble(block -> (double) bytes.applyAsLong(block) / messages.applyAsLong(block))
-                .max()
-                .orElse(0);
     }
 }

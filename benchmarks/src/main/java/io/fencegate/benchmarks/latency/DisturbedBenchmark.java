@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /**
  * Writes at a stated rate over IPC, latency from the time at which each should have been sent, while something else happens
@@ -105,21 +104,6 @@ public final class DisturbedBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "disturbed";
-    }
-
-    @Override
-    public String description() {
-        return "tail latency at a fixed rate, with and without syncs, audits, replays, checkpoints and segment rolls";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of(ID);
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         final Idling idling =
                 run.idling() == Idling.SPIN && Runtime.getRuntime().availableProcessors() < CORES_WANTED
@@ -189,10 +173,11 @@ public final class DisturbedBenchmark implements Benchmark {
         // Blocks are short and never cut short; the turns end when the run is stopped.
         final OpenLoop loop = new OpenLoop(rate, idling.strategy(), () -> false);
         final long blockNs = Math.max(
-                TimeUnit.MILLISECONDS.toNanos(blockMs(run)), TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
+                TimeUnit.MILLISECONDS.toNanos(run.byEffort(100, 500, 1_500)), TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
+        final int blocks = disturbed == Case.SEGMENTS ? SEGMENTS_BLOCKS : run.byEffort(1, 10, 12);
         final long[] done = {0};
-        final Paired<Block> pairs = run.turns(warmUpBlocks(run, disturbed), blocks(run, disturbed))
-                .run(
+        final Paired<Block> pairs = run.rounds(warmUpBlocks(run, disturbed), blocks)
+                .compare(
                         () -> {
                             disturbance.begin();
                             try {
@@ -202,10 +187,7 @@ public final class DisturbedBenchmark implements Benchmark {
                             }
                         },
                         () -> block(loop, undisturbed, blockNs));
-        if (!pairs.isEmpty()) {
-            run.results().histogram("disturbed-" + disturbed.name(), "disturbed", merged(pairs.subjects()));
-            run.results().histogram("disturbed-" + disturbed.name(), "undisturbed", merged(pairs.baselines()));
-        }
+        run.save("disturbed-" + disturbed.name(), NAMES, pairs, block -> block.result().histogram());
         final String what = "write, IPC, " + disturbed.messageLength() * fewer(idling) + " B, open loop at " + rate
                 + "/s, while " + disturbed.words();
         final String note = "idle=" + idling + " messagesInBlock=" + blockNs * rate / 1_000_000_000L + " "
@@ -259,36 +241,11 @@ public final class DisturbedBenchmark implements Benchmark {
         return block.result().histogram().getValueAtPercentile(percentile);
     }
 
-    private static Histogram merged(final List<Block> blocks) {
-        final Histogram all = blocks.get(0).result().histogram().copy();
-        blocks.subList(1, blocks.size()).forEach(block -> all.add(block.result().histogram()));
-        return all;
-    }
-
     /** The first changes of segment are new to the compiler as well, and it wants a core. */
     private static int warmUpBlocks(final Run run, final Case disturbed) {
         if (run.effort() == Effort.SMOKE) {
             return 0;
         }
         return disturbed == Case.SEGMENTS ? SEGMENTS_WARM_UP_BLOCKS : 1;
-    }
-
-    private static int blocks(final Run run, final Case disturbed) {
-        if (disturbed == Case.SEGMENTS) {
-            return SEGMENTS_BLOCKS;
-        }
-        return switch (run.effort()) {
-            case SMOKE -> 1;
-            case QUICK -> 10;
-            case FULL -> 12;
-        };
-    }
-
-    private static long blockMs(final Run run) {
-        return switch (run.effort()) {
-            case SMOKE -> 100;
-            case QUICK -> 500;
-            case FULL -> 1_500;
-        };
     }
 }

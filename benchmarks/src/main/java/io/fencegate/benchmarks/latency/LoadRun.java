@@ -12,7 +12,6 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,18 +73,12 @@ public final class LoadRun {
                     rows.add(row(load, rate, measure(gateway, rate)));
                 }
             }
-        } catch (final WrongResponseException wrong) {
-            fail(load, rates, rows, wrong.getMessage());
-        } catch (final Exception broken) {
-            fail(load, rates, rows, "it broke: " + broken);
+        } catch (final Exception failure) {
+            for (int i = rows.size(); i < rates.size(); i++) {
+                rows.add(Measure.failed("", load.what(rates.get(i)), Goal.reported(), Run.reasonOf(failure)));
+            }
         }
         return rows;
-    }
-
-    private static void fail(final Load load, final List<Long> rates, final List<Measure> rows, final String reason) {
-        for (int i = rows.size(); i < rates.size(); i++) {
-            rows.add(Measure.failed("", load.what(rates.get(i)), Goal.reported(), reason));
-        }
     }
 
     private LoopResult measure(final GatewayUnderTest gateway, final long rate) {

@@ -5,15 +5,12 @@ import io.fencegate.benchmarks.latency.system.LocalMembers;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
-import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,30 +21,14 @@ import org.agrona.concurrent.IdleStrategy;
  * one pending write and with many. That includes the duty cycles of the media driver that these threads run.
  */
 public final class MemberAllocationBenchmark implements Benchmark {
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final int MESSAGE_LENGTH = 64;
     private static final long ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final List<Integer> WINDOWS = List.of(64, 1);
 
     @Override
-    public String name() {
-        return "members";
-    }
-
-    @Override
-    public String description() {
-        return "allocation per write on the service threads of a replicated gateway";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P5");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         try (Scratch scratch = run.scratch();
-                Scratch buffers = new Scratch(Files.isWritable(MEMORY) ? MEMORY : run.directory());
+                Scratch buffers = run.buffers();
                 LocalMembers members = new LocalMembers(scratch.directory(), buffers.directory());
                 MediaDriver driver = EmbeddedDriver.launch();
                 FencegateClient client = FencegateClient.connect(ClientConfig.of(driver.aeronDirectoryName())
@@ -67,7 +48,7 @@ public final class MemberAllocationBenchmark implements Benchmark {
 
     private static List<Measure> measure(
             final Run run, final LocalMembers members, final WriteStream stream, final int window) {
-        final Size size = Size.of(run.effort());
+        final Size size = run.byEffort(new Size(1, 2, 50), new Size(10, 10, 1_000), new Size(20, 10, 2_000));
         final int writes = window == 1 ? size.writes() : size.writes() * Size.PIPELINED_FACTOR;
         boolean isClean = false;
         for (int i = 0; i < size.warmupsMax() && !isClean && !run.isStopped(); i++) {
@@ -117,11 +98,7 @@ public final class MemberAllocationBenchmark implements Benchmark {
         final IdleStrategy idle = ClientConfig.IDLE_STRATEGIES_DEFAULT.get();
         final long last = stream.offered() + writes;
         while (stream.acknowledged() < last) {
-            int workCount = 0;
-            while (stream.offered() < last && stream.offered() - stream.acknowledged() < window && stream.offer()) {
-                workCount++;
-            }
-            idle.idle(workCount + stream.poll());
+            idle.idle(stream.offerUpTo(Math.min(last, stream.acknowledged() + window)) + stream.poll());
         }
     }
 
@@ -129,13 +106,5 @@ public final class MemberAllocationBenchmark implements Benchmark {
 
     private record Size(int warmupsMax, int blocks, int writes) {
         static final int PIPELINED_FACTOR = 10;
-
-        static Size of(final Effort effort) {
-            return switch (effort) {
-                case SMOKE -> new Size(1, 2, 50);
-                case QUICK -> new Size(10, 10, 1_000);
-                case FULL -> new Size(20, 10, 2_000);
-            };
-        }
     }
 }

@@ -13,12 +13,12 @@ import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Spread;
 import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,34 +34,10 @@ public final class OfferedLoadBenchmark implements Benchmark {
     private static final long WARMUP_RATE = 100_000;
     private static final int WARMUP_PERIODS = 8;
 
-    private final List<String> launcher;
+    private final Installation installation;
 
-    /**
-     * Creates the benchmark.
-     *
-     * @param home the checkout, which has the launcher
-     */
-    public OfferedLoadBenchmark(final Path home) {
-        this(List.of(home.resolve("fencegate").toAbsolutePath().toString()));
-    }
-
-    OfferedLoadBenchmark(final List<String> launcher) {
-        this.launcher = launcher;
-    }
-
-    @Override
-    public String name() {
-        return "load";
-    }
-
-    @Override
-    public String description() {
-        return "write latency of a pinned server at rising rates, up to saturation (no baseline)";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of();
+    public OfferedLoadBenchmark(final Installation installation) {
+        this.installation = installation;
     }
 
     @Override
@@ -72,11 +48,11 @@ public final class OfferedLoadBenchmark implements Benchmark {
             if (run.isStopped()) {
                 break;
             }
-            try (Scratch scratch = run.scratch();
-                    FencegateServer server = new FencegateServer(launcher, profile, scratch.directory(), false);
-                    SystemUnderTest subject = new PackagedWriter(server, transport, RoundTripBenchmark.MESSAGE_LENGTH);
-                    PinnedLayout layout = new PinnedLayout(run)) {
-                layout.apply();
+            try (Testbed testbed = new Testbed(installation, run)) {
+                final FencegateServer server = testbed.startServer(profile, false);
+                final SystemUnderTest subject = testbed.add(new PackagedWriter(
+                        testbed.client(server, transport), transport, RoundTripBenchmark.MESSAGE_LENGTH));
+                testbed.add(new PinnedLayout(run)).apply();
                 rows.addAll(
                         sweep(run, subject, new Load(transport, RoundTripBenchmark.MESSAGE_LENGTH, 1, Durability.PROCESS)));
             }
@@ -85,12 +61,7 @@ public final class OfferedLoadBenchmark implements Benchmark {
     }
 
     private static List<Measure> sweep(final Run run, final SystemUnderTest subject, final Load load) {
-        final long periodNs = TimeUnit.MILLISECONDS.toNanos(
-                switch (run.effort()) {
-                    case SMOKE -> 20;
-                    case QUICK -> 500;
-                    case FULL -> 2_000;
-                });
+        final long periodNs = TimeUnit.MILLISECONDS.toNanos(run.byEffort(20, 500, 2_000));
         final List<Measure> rows = new ArrayList<>();
         final Map<String, SortedMap<Long, Long>> curves = new LinkedHashMap<>();
         for (int i = 0; i < WARMUP_PERIODS; i++) {

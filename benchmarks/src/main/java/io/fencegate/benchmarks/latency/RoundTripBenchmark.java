@@ -52,19 +52,13 @@ public final class RoundTripBenchmark implements Benchmark {
     private static final long BLOCK_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Transport transport;
-    private final String name;
     private final String goal;
     private final double p50RatioMax;
     private final double p99RatioMax;
 
     private RoundTripBenchmark(
-            final Transport transport,
-            final String name,
-            final String goal,
-            final double p50RatioMax,
-            final double p99RatioMax) {
+            final Transport transport, final String goal, final double p50RatioMax, final double p99RatioMax) {
         this.transport = transport;
-        this.name = name;
         this.goal = goal;
         this.p50RatioMax = p50RatioMax;
         this.p99RatioMax = p99RatioMax;
@@ -72,31 +66,12 @@ public final class RoundTripBenchmark implements Benchmark {
 
     /** Over shared memory. @return the rig of P1 and P5 */
     public static RoundTripBenchmark ipc() {
-        return new RoundTripBenchmark(Transport.IPC, "ipc", "P1", 1.15, 1.3);
+        return new RoundTripBenchmark(Transport.IPC, "P1", 1.15, 1.3);
     }
 
     /** Over the loopback interface. @return the rig of P2 */
     public static RoundTripBenchmark udp() {
-        return new RoundTripBenchmark(Transport.UDP, "udp", "P2", 1.10, 1.3);
-    }
-
-    @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public String description() {
-        return "round trip of a write over " + label() + ", closed loop, compared with a ping-pong plus one raw append";
-    }
-
-    @Override
-    public List<String> goals() {
-        return transport == Transport.IPC ? List.of(goal, "P5") : List.of(goal);
-    }
-
-    private String label() {
-        return transport.name();
+        return new RoundTripBenchmark(Transport.UDP, "P2", 1.10, 1.3);
     }
 
     @Override
@@ -120,10 +95,10 @@ public final class RoundTripBenchmark implements Benchmark {
         final int messages = messages(run);
         // A block takes a second at most: it is not cut short, and the turns end behind it.
         final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
-        final Allocations allocations = new Allocations(gateway.line());
+        final Allocations allocations = new Allocations(gateway.eventLoop());
         warmUp(run, loop, gateway, baseline, allocations);
-        final Paired<Block> pairs = run.turns(warmups(run.effort()), blocks(run.effort()))
-                .run(
+        final Paired<Block> pairs = run.rounds(run.byEffort(1, 4, 8), run.byEffort(2, 12, 30))
+                .compare(
                         () -> {
                             run.reportProgress("gateway");
                             return block(loop, gateway, messages, allocations);
@@ -132,7 +107,7 @@ public final class RoundTripBenchmark implements Benchmark {
                             run.reportProgress("floor");
                             return block(loop, baseline, messages, allocations);
                         });
-        keep(run, pairs);
+        run.save("round-trip-" + transport, Names.GATEWAY_AND_BASELINE, pairs, Block::histogram);
         final List<Measure> rows = new ArrayList<>();
         rows.add(row(pairs, "p50", 50, Goal.atMost(p50RatioMax)).withNote(threads(run.idling())));
         rows.add(row(pairs, "p99", 99, Goal.atMost(p99RatioMax)));
@@ -173,23 +148,10 @@ public final class RoundTripBenchmark implements Benchmark {
         return new Block(result.histogram(), result.sent(), allocations.ofOther(), allocations.ofThisThread());
     }
 
-    private void keep(final Run run, final Paired<Block> pairs) {
-        if (!pairs.isEmpty()) {
-            run.results().histogram("round-trip-" + name, "gateway", merged(pairs.subjects()));
-            run.results().histogram("round-trip-" + name, "floor", merged(pairs.baselines()));
-        }
-    }
-
-    private static Histogram merged(final List<Block> blocks) {
-        final Histogram all = blocks.get(0).histogram().copy();
-        blocks.subList(1, blocks.size()).forEach(block -> all.add(block.histogram()));
-        return all;
-    }
-
     private Measure row(final Paired<Block> pairs, final String percentile, final double at, final Goal limit) {
         return Measure.ratio(
                 goal,
-                "write round trip, " + label() + ", " + MESSAGE_LENGTH + " B, closed loop: " + percentile,
+                "write round trip, " + transport.name() + ", " + MESSAGE_LENGTH + " B, closed loop: " + percentile,
                 limit,
                 pairs,
                 block -> block.histogram().getValueAtPercentile(at),
@@ -199,7 +161,7 @@ public final class RoundTripBenchmark implements Benchmark {
 
     private Measure allocated(final Paired<Block> pairs, final String whose, final ToLongFunction<Block> bytes) {
         return Allocations.row(
-                "bytes allocated per write, " + label() + ", closed loop: " + whose, pairs, bytes, Block::messages);
+                "bytes allocated per write, " + transport.name() + ", closed loop: " + whose, pairs, bytes, Block::messages);
     }
 
     private String threads(final Idling idling) {
@@ -210,28 +172,8 @@ public final class RoundTripBenchmark implements Benchmark {
                 + Runtime.getRuntime().availableProcessors() + "; " + driver;
     }
 
-    private static int warmups(final Effort effort) {
-        return switch (effort) {
-            case SMOKE -> 1;
-            case QUICK -> 4;
-            case FULL -> 8;
-        };
-    }
-
-    private static int blocks(final Effort effort) {
-        return switch (effort) {
-            case SMOKE -> 2;
-            case QUICK -> 12;
-            case FULL -> 30;
-        };
-    }
-
     private int messages(final Run run) {
-        return switch (run.effort()) {
-            case SMOKE -> 2_000;
-            case QUICK -> transport == Transport.IPC ? 100_000 : 20_000;
-            case FULL -> transport == Transport.IPC ? 250_000 : 40_000;
-        };
+        return transport == Transport.IPC ? run.byEffort(2_000, 100_000, 250_000) : run.byEffort(2_000, 20_000, 40_000);
     }
 
     /**

@@ -43,21 +43,6 @@ public final class SessionsBenchmark implements Benchmark {
     private static final Names NAMES = new Names("beside sessions", "alone");
 
     @Override
-    public String name() {
-        return "sessions";
-    }
-
-    @Override
-    public String description() {
-        return "round trip of one writer over IPC, with and without 1,000 idle sessions";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P13");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         return switch (run.effort()) {
             case SMOKE -> beside(run, SESSIONS_SMOKE, Goal.reported());
@@ -113,16 +98,15 @@ public final class SessionsBenchmark implements Benchmark {
                 check(sessions, beside, count);
             }
             final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
-            final int messages = messages(run);
+            final int messages = run.byEffort(2_000, 60_000, 100_000);
             run.reportProgress("sessions=" + count);
-            final Paired<Histogram> pairs = run.turns(WARMUPS, blocks(run))
-                    .run(
+            final Paired<Histogram> pairs = run.rounds(WARMUPS, run.byEffort(2, 12, 20))
+                    .compare(
                             () -> loop.block(beside, messages, BLOCK_MAX_NS).histogram(),
                             () -> loop.block(alone, messages, BLOCK_MAX_NS).histogram());
             if (!pairs.isEmpty()) {
                 check(sessions, beside, count);
-                run.results().histogram("sessions-" + count, "beside", merged(pairs.subjects()));
-                run.results().histogram("sessions-" + count, "alone", merged(pairs.baselines()));
+                run.save("sessions-" + count, new Names("beside", "alone"), pairs, block -> block);
             }
             return List.of(
                     row(pairs, count, 50, goal).withNote("idle=" + run.idling() + " sessions=" + count),
@@ -151,27 +135,5 @@ public final class SessionsBenchmark implements Benchmark {
                 block -> block.getValueAtPercentile(percentile),
                 NAMES,
                 "ns");
-    }
-
-    private static Histogram merged(final List<Histogram> blocks) {
-        final Histogram all = blocks.get(0).copy();
-        blocks.subList(1, blocks.size()).forEach(all::add);
-        return all;
-    }
-
-    private static int blocks(final Run run) {
-        return switch (run.effort()) {
-            case SMOKE -> 2;
-            case QUICK -> 12;
-            case FULL -> 20;
-        };
-    }
-
-    private static int messages(final Run run) {
-        return switch (run.effort()) {
-            case SMOKE -> 2_000;
-            case QUICK -> 60_000;
-            case FULL -> 100_000;
-        };
     }
 }

@@ -1,6 +1,5 @@
 package io.fencegate.benchmarks.latency;
 
-import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
@@ -15,10 +14,10 @@ import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.PinnedLayout;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Paired;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,84 +45,47 @@ public final class TailBenchmark implements Benchmark {
     /** The first rate has had most of the code compiled, so a later one warms up for only this part of the time. */
     private static final int LATER_WARM_UP_PART = 4;
 
-    private final List<String> launcher;
+    private final Installation installation;
 
     /** How much is measured. Two blocks in a row must stay below the client's driver timeout of 5 s. */
     private record Size(int warmUpSeconds, int blocks, long blockMs) {}
 
-    /**
-     * Creates the benchmark.
-     *
-     * @param home the checkout, which has the launcher
-     */
-    public TailBenchmark(final Path home) {
-        this(List.of(home.resolve("fencegate").toAbsolutePath().toString()));
-    }
-
-    TailBenchmark(final List<String> launcher) {
-        this.launcher = launcher;
-    }
-
-    @Override
-    public String name() {
-        return "tail";
-    }
-
-    @Override
-    public String description() {
-        return "p99 and p99.9 of a pinned server at fixed rates, against an Aeron echo in its own process";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of();
+    public TailBenchmark(final Installation installation) {
+        this.installation = installation;
     }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
         if (Runtime.getRuntime().availableProcessors() < 2) {
-            return List.of(Measure.skipped("", description(), GOAL, "the pinned profile needs two cores"));
+            return List.of(Measure.skipped("", "tail latency of a pinned server", GOAL, "the pinned profile needs two cores"));
         }
         final String ipc = CommonContext.IPC_CHANNEL;
         final String buffers = CommonContext.generateRandomDirName();
-        try (Scratch scratch = run.scratch()) {
-            scratch.include(Path.of(buffers));
-            final Path directory = scratch.directory().toAbsolutePath();
-            final Path ours = Files.createDirectory(directory.resolve("gateway"));
-            try (FencegateServer server = new FencegateServer(launcher, "pinned", ours, false);
-                    ServerProcess echoServer = EchoServer.start(directory, buffers);
-                    Aeron aeron = EchoServer.connect(buffers);
-                    SystemUnderTest echo = new PingClient(aeron, ipc, ipc, LENGTH);
-                    SystemUnderTest gateway = new PackagedWriter(server, Transport.IPC, LENGTH);
-                    PinnedLayout layout = new PinnedLayout(run)) {
-                layout.apply();
-                final Size size = size(run);
-                final List<Measure> rows = new ArrayList<>();
-                for (final long rate : RATES) {
-                    run.reportProgress(rate + " writes/s");
-                    final int seconds =
-                            rows.isEmpty() ? size.warmUpSeconds() : size.warmUpSeconds() / LATER_WARM_UP_PART;
-                    for (int i = 0; i < seconds && !run.isStopped(); i++) {
-                        echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
-                        server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
-                    }
-                    final Paired<LoopResult> pairs = run.turns(1, size.blocks())
-                            .run(
-                                    () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size.blockMs())),
-                                    () -> server.whileSuspended(() -> block(run, echo, rate, size.blockMs())));
-                    rows.addAll(rows(run, rate, pairs));
+        try (Testbed testbed = new Testbed(installation, run)) {
+            testbed.scratch().include(Path.of(buffers));
+            final FencegateServer server = testbed.startServer("pinned", false);
+            final ServerProcess echoServer = testbed.add(EchoServer.start(testbed.newDirectory(), buffers));
+            final SystemUnderTest echo = new PingClient(testbed.add(EchoServer.connect(buffers)), ipc, ipc, LENGTH);
+            final SystemUnderTest gateway =
+                    testbed.add(new PackagedWriter(testbed.client(server, Transport.IPC), Transport.IPC, LENGTH));
+            testbed.add(new PinnedLayout(run)).apply();
+            final Size size = run.byEffort(new Size(0, 2, 20), new Size(20, 10, 400), new Size(40, 20, 1_000));
+            final List<Measure> rows = new ArrayList<>();
+            for (final long rate : RATES) {
+                run.reportProgress(rate + " writes/s");
+                final int seconds = rows.isEmpty() ? size.warmUpSeconds() : size.warmUpSeconds() / LATER_WARM_UP_PART;
+                for (int i = 0; i < seconds && !run.isStopped(); i++) {
+                    echoServer.whileSuspended(() -> block(run, gateway, rate, GATEWAY_WARM_UP_MS));
+                    server.whileSuspended(() -> block(run, echo, rate, ECHO_WARM_UP_MS));
                 }
-                return rows;
+                final Paired<LoopResult> pairs = run.rounds(1, size.blocks())
+                        .compare(
+                                () -> echoServer.whileSuspended(() -> block(run, gateway, rate, size.blockMs())),
+                                () -> server.whileSuspended(() -> block(run, echo, rate, size.blockMs())));
+                rows.addAll(rows(run, rate, pairs));
             }
+            return rows;
         }
-    }
-
-    private static Size size(final Run run) {
-        return switch (run.effort()) {
-            case SMOKE -> new Size(0, 2, 20);
-            case QUICK -> new Size(20, 10, 400);
-            case FULL -> new Size(40, 20, 1_000);
-        };
     }
 
     /** The part that is not counted lets a server that was suspended catch up with its timers. */
@@ -160,8 +122,7 @@ public final class TailBenchmark implements Benchmark {
 
     /** Saves and describes the distribution of all blocks, because a median of blocks hides a rare stall. */
     private static String pool(final Run run, final long rate, final String name, final List<LoopResult> blocks) {
-        final Histogram all = blocks.get(0).histogram().copy();
-        blocks.stream().skip(1).forEach(block -> all.add(block.histogram()));
+        final Histogram all = Run.merge(blocks, LoopResult::histogram);
         run.results().histogram("tail-" + rate, name, all);
         final long missed =
                 blocks.stream().filter(block -> !block.missed(rate).isEmpty()).count();

@@ -121,6 +121,15 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         return true;
     }
 
+    /** Offers writes until the one with this sequence is sent or the window is full, and returns their number. */
+    public int offerUpTo(final long sequence) {
+        int count = 0;
+        while (offered < sequence && offer()) {
+            count++;
+        }
+        return count;
+    }
+
     /** Takes answers. @return work done */
     public int poll() {
         return writer.poll(this, ANSWERS_PER_POLL);

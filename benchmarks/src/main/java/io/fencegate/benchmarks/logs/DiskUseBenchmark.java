@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.peers.load.RecordCheck;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;
@@ -41,25 +42,20 @@ public final class DiskUseBenchmark extends LogBenchmark {
     private final int secondsChosen;
 
     /** With 0 seconds, the effort decides the duration. */
-    DiskUseBenchmark(final Path home, final int secondsChosen) {
-        super(home, "disk", "disk use under snapshots and trims, against the retention limit plus live data");
+    public DiskUseBenchmark(final int secondsChosen) {
         this.secondsChosen = secondsChosen;
-    }
-
-    /** Returns the same benchmark with a duration. */
-    public DiskUseBenchmark lasting(final int seconds) {
-        return new DiskUseBenchmark(home(), seconds);
     }
 
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
-        final int seconds = secondsChosen > 0 ? secondsChosen : size(run, 1, 30, 3_600);
-        final int limitMib = size(run, 4, 256, 1_024);
-        final FencegateServer server = testbed.server(
+        final int seconds = secondsChosen > 0 ? secondsChosen : run.byEffort(1, 30, 3_600);
+        final int limitMib = run.byEffort(4, 256, 1_024);
+        final FencegateServer server = startServer(
+                testbed,
                 Settings.JOURNAL_RETAIN_LENGTH.name() + "=" + limitMib + "m",
                 Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + Math.max(1, limitMib / SEGMENTS_PER_LIMIT) + "m");
-        final Path journal = DataDirectory.journal(server.endpointsFile().getParent());
-        final FencegateConnection gate = testbed.add(Testbed.connect(server, Transport.IPC));
+        final Path journal = DataDirectory.journal(server.directory());
+        final FencegateConnection gate = testbed.connect(server, Transport.IPC);
         final List<Holder> holders = new ArrayList<>();
         for (int i = 0; i < LOGS; i++) {
             final ReplicatedLog log = testbed.add(gate.log("ledger-" + i, new CountingState()));

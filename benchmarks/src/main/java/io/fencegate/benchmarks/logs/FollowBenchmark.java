@@ -5,31 +5,27 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.run.Run;
-import java.nio.file.Path;
+import io.fencegate.benchmarks.testbed.Testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The time from the start of a write to a follower's handler, against Redis's {@code XADD} and {@code XREAD BLOCK}. */
-final class FollowBenchmark extends LogBenchmark {
+public final class FollowBenchmark extends LogBenchmark {
     /** One record at a time makes few calls, so the JIT compilers of client and server need this long on two cores. */
     private static final int WARM_UP_MS = 6_000;
 
-    FollowBenchmark(final Path home) {
-        super(home, "follow", "latency from write to follower, against Redis XREAD BLOCK");
-    }
-
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
-        final String missing = testbed.redisMissing();
+        final String missing = RedisComparison.missing(testbed);
         if (missing != null) {
-            return List.of(Measure.skipped("", description(), Goal.reported(), missing));
+            return List.of(Measure.skipped("", "latency from write to follower, against Redis XREAD BLOCK", Goal.reported(), missing));
         }
-        final LoadProcess redis = testbed.redis();
-        final Map<Testbed.LogClient, LogLoad> loads = testbed.subjects(testbed.server(), subject -> subject);
+        final LoadProcess redis = RedisComparison.startRedis(testbed);
+        final Map<RedisComparison.LogClient, LogLoad> loads = RedisComparison.openLogs(testbed, startServer(testbed), subject -> subject);
         final long blockNs = blockNs(run);
-        final long warmUpNs = TimeUnit.MILLISECONDS.toNanos(size(run, 20, WARM_UP_MS, WARM_UP_MS));
+        final long warmUpNs = TimeUnit.MILLISECONDS.toNanos(run.byEffort(20, WARM_UP_MS, WARM_UP_MS));
         run.reportProgress("warming up");
         for (final LogLoad load : loads.values()) {
             load.follow(warmUpNs, 0);

@@ -8,12 +8,12 @@ import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.log.Offsets;
 import io.fencegate.harness.Paired;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -21,17 +21,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A blocking writer beside followers of other, idle resources, against the same writer and server without readers. */
-final class FollowedWriterBenchmark extends LogBenchmark {
-    FollowedWriterBenchmark(final Path home) {
-        super(home, "writer", "a writer beside 1,000 followers of other resources, against alone");
-    }
-
+public final class FollowedWriterBenchmark extends LogBenchmark {
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
-        final FencegateServer server = testbed.server();
-        final ClosedLoop.Exchange write = testbed.log(server, "written")::append;
+        final FencegateServer server = startServer(testbed);
+        final ClosedLoop.Exchange write = openLog(testbed, server, "written")::append;
         final Blocks blocks = new Blocks(run, server, testbed.add(new ClosedLoop(List.of(write))));
-        final Paired<List<Block>> pairs = turns(run).run(blocks::besideFollowers, blocks::alone);
+        final Paired<List<Block>> pairs = rounds(run).compare(blocks::besideFollowers, blocks::alone);
         final List<Measure> rows = new ArrayList<>();
         for (final int rate : RATES) {
             rows.add(Measure.ratio(
@@ -61,7 +57,7 @@ final class FollowedWriterBenchmark extends LogBenchmark {
             this.run = run;
             this.server = server;
             this.writer = writer;
-            count = size(run, 10, 1_000, 1_000);
+            count = run.byEffort(10, 1_000, 1_000);
         }
 
         List<Block> alone() throws Exception {
@@ -71,7 +67,7 @@ final class FollowedWriterBenchmark extends LogBenchmark {
 
         List<Block> besideFollowers() throws Exception {
             final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-            try (FencegateConnection gate = Testbed.connect(server, Transport.IPC)) {
+            try (FencegateConnection gate = FencegateConnection.connect(server.url(Transport.IPC))) {
                 final List<Follower> followers = new ArrayList<>();
                 for (int i = 0; i < count; i++) {
                     final String name = "followed-" + i;

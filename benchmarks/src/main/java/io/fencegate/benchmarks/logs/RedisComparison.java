@@ -2,15 +2,23 @@ package io.fencegate.benchmarks.logs;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.load.LogLoad;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.server.RedisServer;
+import io.fencegate.benchmarks.run.Rounds;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Paired;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 /**
  * One measure against Redis, with a row for each subject. A block of Redis alternates with one block of every subject.
@@ -21,27 +29,73 @@ import java.util.concurrent.Callable;
  * @param unit of a block's value
  */
 record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
-    /** Measures one block of Fencegate. */
-    @FunctionalInterface
-    interface Sampler {
-        double sample(LogLoad load) throws Exception;
+    private static final String REDIS = "redis";
+
+    /** A Java API over a transport. */
+    record LogClient(Transport transport, String api) {
+        @Override
+        public String toString() {
+            return transport.name() + ", " + api;
+        }
+    }
+
+    /** Returns why Redis cannot be measured, or null. */
+    static String missing(final Testbed testbed) {
+        return testbed.installation().missing(REDIS, server(testbed).missing());
+    }
+
+    /** Starts Redis and its client's process, and opens an empty stream. */
+    static LoadProcess startRedis(final Testbed testbed) throws IOException, InterruptedException {
+        final int port = testbed.startPeer(server(testbed), false).port();
+        final List<String> command =
+                testbed.installation().java(REDIS, "io.fencegate.benchmarks.peers.redis.RedisPeer", port);
+        final LoadProcess load = testbed.startLoads(command, 1).get(0);
+        load.call("log");
+        return load;
+    }
+
+    private static RedisServer server(final Testbed testbed) {
+        return new RedisServer(testbed.installation().programs(), "redis-server");
+    }
+
+    /**
+     * Opens a log with each API over each transport. Writer and reader are separate clients.
+     *
+     * @param names gives the resource for a client's name
+     */
+    static Map<LogClient, LogLoad> openLogs(
+            final Testbed testbed, final FencegateServer server, final UnaryOperator<String> names) {
+        final Map<LogClient, LogLoad> loads = new LinkedHashMap<>();
+        for (final Transport transport : Transport.values()) {
+            final PollingLog polling = new PollingLog(
+                    testbed.client(server, transport),
+                    testbed.client(server, transport),
+                    names.apply("polling-" + transport));
+            loads.put(new LogClient(transport, "polling client"), testbed.add(new LogLoad(polling)));
+            final ConnectionLog shared = new ConnectionLog(
+                    testbed.connect(server, transport),
+                    testbed.connect(server, transport),
+                    names.apply("shared-" + transport));
+            loads.put(new LogClient(transport, "FencegateConnection"), testbed.add(new LogLoad(shared)));
+        }
+        return loads;
     }
 
     List<Measure> measure(
-            final Run run, final Map<Testbed.LogClient, LogLoad> loads, final Sampler ours, final Callable<Double> redis)
+            final Run run, final Map<LogClient, LogLoad> loads, final Rounds.Turn<LogLoad, Double> ours, final Callable<Double> redis)
             throws Exception {
         run.reportProgress(what);
         final Callable<List<Double>> round = () -> {
             final List<Double> values = new ArrayList<>();
             for (final LogLoad load : loads.values()) {
-                values.add(ours.sample(load));
+                values.add(ours.measure(load));
             }
             return values;
         };
         final Paired<List<Double>> pairs =
-                LogBenchmark.turns(run).run(round, () -> Collections.nCopies(loads.size(), redis.call()));
+                LogBenchmark.rounds(run).compare(round, () -> Collections.nCopies(loads.size(), redis.call()));
         final List<Measure> rows = new ArrayList<>();
-        for (final Testbed.LogClient subject : loads.keySet()) {
+        for (final LogClient subject : loads.keySet()) {
             final int index = rows.size();
             rows.add(Measure.ratio(
                     "",

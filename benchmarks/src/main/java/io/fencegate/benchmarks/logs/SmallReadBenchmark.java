@@ -7,18 +7,14 @@ import io.fencegate.benchmarks.peers.load.ClosedLoop;
 import io.fencegate.benchmarks.peers.load.LogLoad;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Paired;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Reads a resource whose ten records are spread evenly over a long journal, and the same in an otherwise empty one. */
-final class SmallReadBenchmark extends LogBenchmark {
+public final class SmallReadBenchmark extends LogBenchmark {
     private static final int RECORDS = 10;
-
-    SmallReadBenchmark(final Path home) {
-        super(home, "read", "read of 10 records among 10 million, against an empty journal");
-    }
 
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
@@ -26,7 +22,7 @@ final class SmallReadBenchmark extends LogBenchmark {
         final ClosedLoop crowded = reader(testbed, history(run));
         final ClosedLoop empty = reader(testbed, 0);
         run.reportProgress("reading");
-        final Paired<Block> pairs = turns(run).run(() -> crowded.run(blockNs(run)), () -> empty.run(blockNs(run)));
+        final Paired<Block> pairs = rounds(run).compare(() -> crowded.run(blockNs(run)), () -> empty.run(blockNs(run)));
         return List.of(Measure.ratio(
                 "",
                 "read of 10 records among " + history(run) + ", IPC, polling client, p50",
@@ -38,9 +34,9 @@ final class SmallReadBenchmark extends LogBenchmark {
     }
 
     private static ClosedLoop reader(final Testbed testbed, final int otherRecords) throws IOException {
-        final FencegateServer server = testbed.server();
-        final LogLoad small = testbed.log(server, "small");
-        final LogLoad other = testbed.log(server, "other");
+        final FencegateServer server = startServer(testbed);
+        final LogLoad small = openLog(testbed, server, "small");
+        final LogLoad other = openLog(testbed, server, "other");
         for (int i = 0; i < RECORDS; i++) {
             small.append();
             other.fill(otherRecords / RECORDS);

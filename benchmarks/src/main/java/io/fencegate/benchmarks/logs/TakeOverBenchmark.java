@@ -6,22 +6,18 @@ import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.HeldLog;
 import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.harness.Paired;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /** The take-over of a standby that is up to date, on one server with a long history and on one with ten records. */
-final class TakeOverBenchmark extends LogBenchmark {
+public final class TakeOverBenchmark extends LogBenchmark {
     private static final String RESOURCE = "ledger";
-
-    TakeOverBenchmark(final Path home) {
-        super(home, "standby", "a standby's take-over with 10 million records of history, against 10");
-    }
 
     @Override
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
@@ -30,7 +26,7 @@ final class TakeOverBenchmark extends LogBenchmark {
         final Standby afterTen = new Standby(testbed, 10);
         run.reportProgress("taking over");
         final Paired<Block> pairs =
-                turns(run).run(() -> afterMany.takeOver(blockNs(run)), () -> afterTen.takeOver(blockNs(run)));
+                rounds(run).compare(() -> afterMany.takeOver(blockNs(run)), () -> afterTen.takeOver(blockNs(run)));
         return List.of(Measure.ratio(
                 "",
                 "take-over after " + history(run) + " records, IPC, FencegateConnection, p50",
@@ -50,11 +46,11 @@ final class TakeOverBenchmark extends LogBenchmark {
 
         Standby(final Testbed testbed, final int records) throws IOException, InterruptedException {
             this.records = records;
-            final FencegateServer server = testbed.server();
-            testbed.log(server, RESOURCE).fill(records);
+            final FencegateServer server = startServer(testbed);
+            openLog(testbed, server, RESOURCE).fill(records);
             predecessor = testbed.client(server, Transport.IPC);
             log = testbed.add(
-                    testbed.add(Testbed.connect(server, Transport.IPC)).log(RESOURCE, state));
+                    testbed.connect(server, Transport.IPC).log(RESOURCE, state));
             log.catchUp();
         }
 

@@ -2,14 +2,16 @@ package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.load.Block;
-import io.fencegate.benchmarks.run.Results;
+import io.fencegate.benchmarks.run.Rounds;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.harness.Paired;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import org.HdrHistogram.Histogram;
 
 /**
  * The samples of a peer under one workload, and Fencegate's from the same rounds. Immutable.
@@ -36,20 +38,6 @@ public record PeerLine(
             return samples.stream().map(Sample::block).toList();
         }
 
-        Histogram merged() {
-            final Histogram all = Block.emptyHistogram();
-            blocks().forEach(block -> all.add(block.histogram()));
-            return all;
-        }
-
-        /** Saves the distribution of all rounds, if there are any. */
-        void keep(final Results results, final String peerName, final Workload workload) {
-            if (!samples.isEmpty()) {
-                final String name = title + " " + peerName + " " + workload;
-                results.histogram(PeersBenchmark.CHART, name.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"), merged());
-            }
-        }
-
         /** A mean, because the kernel counts CPU time in ticks of 10 ms. */
         long cpuPercent(final ToDoubleFunction<Sample> cores) {
             return Math.round(
@@ -60,6 +48,27 @@ public record PeerLine(
             return "CPU of " + title + ": server " + cpuPercent(Sample::serverCores) + " %, clients "
                     + cpuPercent(Sample::clientCores) + " %";
         }
+    }
+
+    /** Measures a workload on some systems in turns, and saves the distribution of each. */
+    static List<Series> measure(
+            final Run run,
+            final PeersSize size,
+            final String peerName,
+            final Workload workload,
+            final List<MeasuredSystem> systems,
+            final Rounds.Turn<MeasuredSystem, Sample> turn)
+            throws Exception {
+        final List<List<Sample>> samples =
+                run.rounds(size.warmups(), size.rounds()).run(systems, turn);
+        final List<Series> all = new ArrayList<>();
+        for (int i = 0; i < systems.size(); i++) {
+            final Series series = new Series(systems.get(i).name(), samples.get(i));
+            final String line = (series.title() + " " + peerName + " " + workload).toLowerCase(Locale.ROOT);
+            run.save(PeersBenchmark.CHART, line.replaceAll("\\W+", "-"), series.blocks(), Block::histogram);
+            all.add(series);
+        }
+        return all;
     }
 
     String title() {

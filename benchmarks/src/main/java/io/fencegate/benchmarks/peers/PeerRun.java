@@ -2,37 +2,38 @@ package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Measures one running peer in one durability class, in turns with Fencegate. One thread.
  *
- * @param run of the rig
- * @param size how much is measured
- * @param system the peer
- * @param durability the class
- * @param peer its server and clients
- * @param ours one for each profile
+ * @param measured the peer, followed by each profile and transport of Fencegate
+ * @param servers Fencegate's, one for each profile
  */
 record PeerRun(
-        Run run, PeersSize size, PeerSystem system, DurabilityClass durability, MeasuredSystem peer, List<Deployment> ours) {
+        Run run,
+        PeersSize size,
+        PeerSystem system,
+        DurabilityClass durability,
+        List<MeasuredSystem> measured,
+        List<FencegateServer> servers) {
     /** Measures. @param lines takes each line that there is until the run is stopped, or the peer breaks */
     void measure(final Consumer<PeerLine> lines) throws Exception {
         for (final int writers : size.writers()) {
             if (!run.isStopped()) {
                 callAll("open " + writers + " " + size.length());
                 callAll("prove");
-                final List<PeerLine> measured = new ArrayList<>();
+                final List<PeerLine> unproven = new ArrayList<>();
                 for (final int rate : size.rates()) {
-                    measured.add(line(new Workload(false, durability, writers, rate)));
+                    unproven.add(line(new Workload(false, durability, writers, rate)));
                 }
                 callAll("fence");
-                measured.forEach(lines);
+                unproven.forEach(lines);
             }
         }
         if (system.lock() != null && !run.isStopped()) {
@@ -43,31 +44,18 @@ record PeerRun(
         }
     }
 
-    private List<MeasuredSystem> subjects() {
-        return Stream.concat(Stream.of(peer), ours.stream().flatMap(one -> one.subjects().stream()))
-                .toList();
-    }
-
     private void callAll(final String command) throws IOException {
-        for (final MeasuredSystem subject : subjects()) {
+        for (final MeasuredSystem subject : measured) {
             subject.load().call(command);
         }
     }
 
     private PeerLine line(final Workload workload) throws Exception {
         run.reportProgress(system.title() + ", " + (workload.isLock() ? "lock, " : "") + workload);
-        final List<MeasuredSystem> subjects = subjects();
-        final List<List<Sample>> samples = new Rounds(size.warmups(), size.rounds(), size.blockNs(), run::isStopped)
-                .run(subjects.stream()
-                        .<Rounds.Turn>map(subject -> durationNs -> alone(subject, workload, durationNs))
-                        .toList());
-        final List<PeerLine.Series> series = new ArrayList<>();
-        for (int i = 0; i < subjects.size(); i++) {
-            series.add(new PeerLine.Series(subjects.get(i).name(), samples.get(i)));
-            series.get(i).keep(run.results(), system.name(), workload);
-        }
+        final List<PeerLine.Series> series =
+                PeerLine.measure(run, size, system.name(), workload, measured, subject -> alone(subject, workload));
         return new PeerLine(
-                peer.load().call("version"),
+                measured.get(0).load().call("version"),
                 workload.isLock() ? system.lock() : system.writes().get(durability),
                 system.unlike(),
                 workload,
@@ -76,19 +64,19 @@ record PeerRun(
                 size.rounds());
     }
 
-    private Sample alone(final MeasuredSystem subject, final Workload workload, final long durationNs) throws Exception {
+    private Sample alone(final MeasuredSystem subject, final Workload workload) throws Exception {
         setOthersRunning(subject, false);
         try {
-            return subject.measure(workload.isLock() ? "lock" : "write", durationNs, workload.rate());
+            return workload.measure(subject, size.blockNs());
         } finally {
             setOthersRunning(subject, true);
         }
     }
 
-    private void setOthersRunning(final MeasuredSystem measured, final boolean isRunning) throws Exception {
-        for (final Deployment deployment : ours) {
-            if (!deployment.subjects().contains(measured)) {
-                deployment.server().setRunning(isRunning);
+    private void setOthersRunning(final MeasuredSystem subject, final boolean isRunning) throws Exception {
+        for (final FencegateServer server : servers) {
+            if (!subject.servers().contains(server.handle())) {
+                server.setRunning(isRunning);
             }
         }
     }

@@ -1,7 +1,11 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.server.Libraries;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.PeerServer;
+import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -31,13 +35,16 @@ public record PeerSystem(
     }
 
     /** Returns what is not installed and how to install it, or null. */
-    public String missing(final Libraries libraries) {
-        final String program = server.missing();
-        if (program == null && libraries.classPathOf(name) != null) {
-            return null;
-        }
-        return (program == null ? "no client library in benchmarks/target/peers/" + name : program)
-                + "; install: benchmarks/peers/install " + name;
+    public String missing(final Installation installation) {
+        return installation.missing(name, server.missing());
+    }
+
+    /** Starts its server, and so many processes of its clients. */
+    public MeasuredSystem start(final Testbed testbed, final DurabilityClass durability, final int processes)
+            throws IOException, InterruptedException {
+        final ServerProcess process = testbed.startPeer(server, durability.isSynced());
+        final List<String> command = testbed.installation().java(name, adapter, process.port());
+        return new MeasuredSystem(title, List.of(process.handle()), testbed.startLoads(command, processes));
     }
 
     /** Returns the same system with another adapter. */

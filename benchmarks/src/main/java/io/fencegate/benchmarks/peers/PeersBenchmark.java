@@ -1,20 +1,17 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.assembly.process.Components;
+import io.aeron.CommonContext;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.client.LoadProcess;
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
+import io.fencegate.benchmarks.peers.client.FencegatePeer;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
-import io.fencegate.benchmarks.peers.server.Libraries;
-import io.fencegate.benchmarks.peers.server.Programs;
-import io.fencegate.benchmarks.peers.server.ServerProcess;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,74 +29,35 @@ public final class PeersBenchmark implements Benchmark {
     /** Name of the table that it leaves, and of its chart. */
     public static final String CHART = "peers";
 
+    private final Installation installation;
     private final PeersSize size;
     private final List<PeerSystem> systems;
-    private final Libraries libraries;
-    private final List<String> launcher;
 
-    /**
-     * A rig for all peers.
-     *
-     * @param home of the sources, where the peers' libraries are below {@code benchmarks/target/peers}
-     * @return the rig, whose effort decides how much it measures
-     */
-    public static PeersBenchmark of(final Path home) {
-        return of(home, null);
+    /** Compares with all peers, for as long as the run's effort says. */
+    public PeersBenchmark(final Installation installation) {
+        this(installation, null);
     }
 
-    /**
-     * A rig for some.
-     *
-     * @param home of the sources
-     * @param size what is measured, or null: as the effort says
-     * @return the rig
-     */
-    public static PeersBenchmark of(final Path home, final PeersSize size) {
-        final Libraries libraries =
-                Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
-        return new PeersBenchmark(
-                size,
-                PeerSystems.all(Programs.ofCheckout(home), libraries),
-                libraries,
-                List.of(home.resolve("fencegate").toAbsolutePath().toString()));
+    public PeersBenchmark(final Installation installation, final PeersSize size) {
+        this(installation, size, PeerSystems.all(installation.programs(), installation.libraries()));
     }
 
-    PeersBenchmark(
-            final PeersSize size,
-            final List<PeerSystem> systems,
-            final Libraries libraries,
-            final List<String> launcher) {
-        this.launcher = launcher;
+    PeersBenchmark(final Installation installation, final PeersSize size, final List<PeerSystem> systems) {
+        this.installation = installation;
         this.size = size;
         this.systems = List.copyOf(systems);
-        this.libraries = libraries;
-    }
-
-    @Override
-    public String name() {
-        return "others";
-    }
-
-    @Override
-    public String description() {
-        return "fenced writes and locks of Redis, PostgreSQL and others beside ours";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of();
     }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        final PeersSize wanted = size == null ? PeersSize.of(run.effort()) : size;
+        final PeersSize wanted = size == null ? PeersSize.of(run) : size;
         final List<Measure> rows = new ArrayList<>();
         final PeersTable table = new PeersTable(PeersTable.SINGLE);
         for (final PeerSystem system : systems) {
             if (!wanted.names().contains(system.name())) {
                 continue;
             }
-            final String missing = run.isStopped() ? "stopped before it began" : missing(system, wanted);
+            final String missing = run.isStopped() ? Run.NOT_STARTED : missing(system, wanted);
             if (missing != null) {
                 rows.add(Measure.skipped("", "a fenced write of " + system.title(), Goal.reported(), missing));
                 table.skip(system.title(), missing);
@@ -116,7 +74,7 @@ public final class PeersBenchmark implements Benchmark {
             return "its server takes too long to start for a smoke run; measure: ./fencegate bench peers "
                     + system.name();
         }
-        return system.missing(libraries);
+        return system.missing(installation);
     }
 
     private void measure(
@@ -128,27 +86,28 @@ public final class PeersBenchmark implements Benchmark {
             throws Exception {
         for (final DurabilityClass durability : system.classes()) {
             final String what = system.title() + ", " + durability;
-            try (Scratch scratch = run.scratch()) {
+            try (Testbed testbed = new Testbed(installation, run)) {
                 run.reportProgress("starting " + what);
-                final Path data = Files.createDirectories(scratch.directory().resolve("server"));
-                final Path clients = Files.createDirectories(scratch.directory().resolve("clients"));
-                try (ServerProcess server = system.server().start(data, durability.isSynced());
-                        LoadProcess load = new LoadProcess(command(system, server.port()), clients);
-                        Components deployments = new Components(() -> false)) {
-                    final List<Deployment> ours = new ArrayList<>();
-                    for (final String profile : wanted.profiles()) {
-                        ours.add(deployments.add(
-                                new Deployment(launcher, profile, scratch.directory(), durability.isSynced())));
-                    }
-                    final MeasuredSystem peer = new MeasuredSystem(system.title(), List.of(server.handle()), load);
-                    new PeerRun(run, wanted, system, durability, peer, ours).measure(line -> add(line, rows, table));
+                final List<MeasuredSystem> measured = new ArrayList<>(List.of(system.start(testbed, durability, 1)));
+                final List<FencegateServer> servers = new ArrayList<>();
+                for (final String profile : wanted.profiles()) {
+                    final FencegateServer server = testbed.startServer(profile, durability.isSynced());
+                    servers.add(server);
+                    measured.addAll(startClients(testbed, "Fencegate " + profile, server));
                 }
-            } catch (final WrongResponseException wrong) {
-                broken(what, wrong.getMessage(), rows, table);
-            } catch (final IOException | RuntimeException broken) {
-                broken(what, "broke: " + broken, rows, table);
+                new PeerRun(run, wanted, system, durability, measured, servers).measure(line -> add(line, rows, table));
+            } catch (final IOException | RuntimeException failure) {
+                rows.add(table.fail(what, failure));
             }
         }
+    }
+
+    private static List<MeasuredSystem> startClients(
+            final Testbed testbed, final String name, final FencegateServer server) throws IOException {
+        return List.of(
+                testbed.startClients(name + " UDP", server, FencegatePeer.class, server.udpChannel(), 1),
+                testbed.startClients(name + " IPC", server, FencegatePeer.class, CommonContext.IPC_CHANNEL, 1),
+                testbed.startClients(name + " IPC, FencedLock", server, ConnectionPeer.class, server.localUrl(), 1));
     }
 
     private static void add(final PeerLine line, final List<Measure> rows, final PeersTable table) {
@@ -160,15 +119,5 @@ public final class PeersBenchmark implements Benchmark {
             rows.addAll(line.rows());
             table.add(line);
         }
-    }
-
-    /** The others are measured all the same; a failed row makes the run a failed one. */
-    static void broken(final String what, final String reason, final List<Measure> rows, final PeersTable table) {
-        rows.add(Measure.failed("", what, Goal.reported(), reason));
-        table.fail(what, reason);
-    }
-
-    private List<String> command(final PeerSystem system, final int port) {
-        return Programs.java(libraries.classPathOf(system.name()), system.adapter(), Integer.toString(port));
     }
 }

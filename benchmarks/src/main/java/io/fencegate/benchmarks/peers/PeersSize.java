@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.Run;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -56,35 +57,18 @@ public record PeersSize(
         return PeerSystems.names();
     }
 
-    /** All peers, as much of each as a rig measures. @param effort of the run @return the size */
-    public static PeersSize of(final Effort effort) {
-        return switch (effort) {
-            case SMOKE ->
-                new PeersSize(
-                        allNames(), PROFILES, List.of(1), RATES, LENGTH, 0, 2, TimeUnit.MILLISECONDS.toNanos(50), true);
-            case QUICK ->
-                new PeersSize(
-                        allNames(),
-                        PROFILES,
-                        List.of(1),
-                        RATES,
-                        LENGTH,
-                        2,
-                        ROUNDS,
-                        TimeUnit.MILLISECONDS.toNanos(100),
-                        false);
-            case FULL ->
-                new PeersSize(
-                        allNames(),
-                        PROFILES,
-                        List.of(1, 16),
-                        RATES,
-                        LENGTH,
-                        3,
-                        ROUNDS,
-                        TimeUnit.MILLISECONDS.toNanos(500),
-                        false);
-        };
+    /** Returns the size for all peers at a run's effort. */
+    static PeersSize of(final Run run) {
+        return new PeersSize(
+                allNames(),
+                PROFILES,
+                run.effort() == Effort.FULL ? List.of(1, 16) : List.of(1),
+                RATES,
+                LENGTH,
+                run.byEffort(0, 2, 3),
+                run.byEffort(2, ROUNDS, ROUNDS),
+                TimeUnit.MILLISECONDS.toNanos(run.byEffort(50, 100, 500)),
+                run.effort() == Effort.SMOKE);
     }
 
     /**

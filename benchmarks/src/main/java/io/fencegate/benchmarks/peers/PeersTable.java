@@ -1,7 +1,10 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.measure.Goal;
+import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import java.util.ArrayList;
@@ -76,9 +79,11 @@ final class PeersTable {
         skipped.add("- **" + title + "** is not measured: " + reason);
     }
 
-    /** Something that broke, and how: there is no figure of it. */
-    void fail(final String what, final String reason) {
+    /** Notes a comparison that failed, and returns its row. */
+    Measure fail(final String what, final Exception failure) {
+        final String reason = Run.reasonOf(failure);
         skipped.add("- **" + what + "** FAILED: " + reason);
+        return Measure.failed("", what, Goal.reported(), reason);
     }
 
     private static String row(final String title, final PeerLine.Series series, final String ratio) {

@@ -6,15 +6,13 @@ import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MembersPeer;
 import io.fencegate.benchmarks.peers.server.FencegateCluster;
-import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerGroup;
+import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,46 +20,29 @@ import java.util.List;
  * Compares a replicated gateway with an echoing Aeron Cluster, etcd and ZooKeeper: three processes each, on this machine
  * and one disk. One other cluster runs at a time, beside a new gateway, and the two are loaded in turns.
  */
-public final class ReplicatedBenchmark {
+public final class ReplicatedBenchmark implements Benchmark {
     /** The largest window: the client's default limit of pending writes. */
     public static final int WINDOW_MAX = 1024;
 
     private final PeersSize size;
     private final List<Integer> windows;
     private final List<ReplicatedSystem> systems;
-    private final Libraries libraries;
-    private final FencegateCluster fencegate;
+    private final Installation installation;
+
+    /** Each of the {@code windows} is the number of pending writes of one pipelined workload. */
+    public ReplicatedBenchmark(final Installation installation, final PeersSize size, final List<Integer> windows) {
+        this(installation, size, windows, ReplicatedSystem.all(installation.programs(), installation.libraries()));
+    }
 
     ReplicatedBenchmark(
+            final Installation installation,
             final PeersSize size,
             final List<Integer> windows,
-            final List<ReplicatedSystem> systems,
-            final Libraries libraries,
-            final List<String> launcher) {
+            final List<ReplicatedSystem> systems) {
+        this.installation = installation;
         this.size = size;
         this.windows = List.copyOf(windows);
         this.systems = List.copyOf(systems);
-        this.libraries = libraries;
-        fencegate = new FencegateCluster(launcher);
-    }
-
-    /**
-     * Creates a rig.
-     *
-     * @param home of the sources, where the peers' libraries are below {@code benchmarks/target/peers}
-     * @param size what is measured
-     * @param windows pending writes of a pipelined writer, one line each
-     * @return the rig
-     */
-    public static ReplicatedBenchmark of(final Path home, final PeersSize size, final List<Integer> windows) {
-        final Libraries libraries =
-                Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
-        return new ReplicatedBenchmark(
-                size,
-                windows,
-                ReplicatedSystem.all(Programs.ofMachine(), libraries),
-                libraries,
-                List.of(home.resolve("fencegate").toAbsolutePath().toString()));
     }
 
     /** {@return the names of the other clusters, in the order of the table} */
@@ -71,13 +52,8 @@ public final class ReplicatedBenchmark {
                 .toList();
     }
 
-    /**
-     * Measures. A cluster that is missing or fails gets a row that says so, and the others are still measured.
-     *
-     * @param run where and for whom
-     * @return one row for each cluster and workload
-     * @throws Exception if the run is interrupted
-     */
+    /** A cluster that is missing or fails gets a row that says so, and the others are still measured. */
+    @Override
     public List<Measure> run(final Run run) throws Exception {
         final List<Measure> rows = new ArrayList<>();
         final PeersTable table = new PeersTable(PeersTable.REPLICATED);
@@ -85,7 +61,7 @@ public final class ReplicatedBenchmark {
             if (!size.names().contains(system.name())) {
                 continue;
             }
-            final String missing = run.isStopped() ? "stopped before it began" : missing(system);
+            final String missing = run.isStopped() ? Run.NOT_STARTED : missing(system);
             if (missing != null) {
                 rows.add(Measure.skipped("", "replicated write against " + system.title(), Goal.reported(), missing));
                 table.skip(system.title(), missing);
@@ -98,12 +74,9 @@ public final class ReplicatedBenchmark {
     }
 
     private String missing(final ReplicatedSystem system) {
-        final String server = system.cluster().missing();
-        if (server == null && (system.isBaseline() || libraries.classPathOf(system.name()) != null)) {
-            return null;
-        }
-        return (server == null ? "no client library in benchmarks/target/peers/" + system.name() : server)
-                + "; install: benchmarks/peers/install " + system.name();
+        return system.isBaseline()
+                ? null
+                : installation.missing(system.name(), system.cluster().missing());
     }
 
     private void report(final Run run, final ReplicatedSystem system, final List<Measure> rows, final PeersTable table)
@@ -115,21 +88,19 @@ public final class ReplicatedBenchmark {
                     table.add(line);
                 }
             }
-        } catch (final WrongResponseException wrong) {
-            PeersBenchmark.broken(system.title(), wrong.getMessage(), rows, table);
-        } catch (final IOException | RuntimeException broken) {
-            PeersBenchmark.broken(system.title(), "broke: " + broken, rows, table);
+        } catch (final IOException | RuntimeException failure) {
+            rows.add(table.fail(system.title(), failure));
         }
     }
 
     private List<PeerLine> measure(final Run run, final ReplicatedSystem system) throws Exception {
         run.reportProgress("starting " + system.title());
-        try (Scratch scratch = run.scratch();
-                ServerGroup theirs = system.cluster().start(scratch);
-                ServerGroup ours = fencegate.start(scratch.directory().resolve("fencegate"));
-                LoadProcess theirLoad = load(system.load().apply(theirs.ports()), scratch, "clients");
-                LoadProcess ourLoad =
-                        load(Programs.ownJava(MembersPeer.class, ours.ports()), scratch, "fencegate-clients")) {
+        try (Testbed testbed = new Testbed(installation, run)) {
+            final ServerGroup theirs = testbed.add(system.cluster().start(testbed.scratch()));
+            final ServerGroup ours =
+                    testbed.add(new FencegateCluster(installation.launcher()).start(testbed.newDirectory()));
+            final List<LoadProcess> theirLoad = testbed.startLoads(system.load().apply(theirs.ports()), 1);
+            final List<LoadProcess> ourLoad = testbed.startLoads(Programs.ownJava(MembersPeer.class, ours.ports()), 1);
             final List<PeerLine> lines = new ReplicatedRun(
                             run,
                             size,
@@ -143,11 +114,5 @@ public final class ReplicatedBenchmark {
             }
             return lines;
         }
-    }
-
-    private static LoadProcess load(final List<String> command, final Scratch scratch, final String name)
-            throws IOException {
-        return new LoadProcess(
-                command, Files.createDirectories(scratch.directory().resolve(name)));
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.peers;
 
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import io.fencegate.benchmarks.run.Rounds;
 import io.fencegate.benchmarks.run.Run;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,33 +58,23 @@ record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, MeasuredS
     private void add(final Workload workload, final List<PeerLine> lines) throws Exception {
         run.reportProgress(system.title() + ", " + workload);
         final String unlike = lines.isEmpty() ? system.unlike() + "; " + warmUp(workload) : system.unlike();
-        final List<List<Sample>> samples = new Rounds(size.warmups(), size.rounds(), size.blockNs(), run::isStopped)
-                .run(List.of(turn(peer, workload), turn(ours, workload)));
-        final PeerLine.Series ofPeer = new PeerLine.Series(peer.name(), samples.get(0));
-        final PeerLine.Series ofOurs = new PeerLine.Series(ours.name(), samples.get(1));
-        ofPeer.keep(run.results(), system.name(), workload);
-        ofOurs.keep(run.results(), system.name(), workload);
+        final Rounds.Turn<MeasuredSystem, Sample> turn = subject -> workload.measure(subject, size.blockNs());
+        final List<PeerLine.Series> series =
+                PeerLine.measure(run, size, system.name(), workload, List.of(peer, ours), turn);
         lines.add(new PeerLine(
                 peer.load().call("version"),
                 system.operation(),
                 unlike,
                 workload,
-                ofPeer,
-                List.of(ofOurs),
+                series.get(0),
+                List.of(series.get(1)),
                 size.rounds()));
     }
 
     /** Loads both clusters until their JIT compilers have settled, and describes how long that took. */
     private String warmUp(final Workload workload) throws Exception {
         final Duration max = Duration.ofNanos(FIRST_WARMUP_FACTOR * size.blockNs() * size.warmups());
-        final WarmUp.Load load = (subject, blockNs) -> turn(subject, workload).block(blockNs);
-        final List<WarmUp> warmUps = WarmUp.inTurns(List.of(peer, ours), max, run::isStopped, load);
+        final List<WarmUp> warmUps = WarmUp.inTurns(List.of(peer, ours), max, run::isStopped, workload::measure);
         return "its warm-up took " + warmUps.get(0) + ", Fencegate's " + warmUps.get(1);
-    }
-
-    private static Rounds.Turn turn(final MeasuredSystem subject, final Workload workload) {
-        return workload.isPipelined()
-                ? durationNs -> subject.measure("pipeline", durationNs, workload.window())
-                : durationNs -> subject.measure("write", durationNs, workload.rate());
     }
 }

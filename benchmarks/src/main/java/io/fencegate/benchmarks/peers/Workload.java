@@ -1,5 +1,9 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.peers.client.MeasuredSystem;
+import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
+import java.io.IOException;
+
 /**
  * What all subjects of one line do.
  *
@@ -12,6 +16,13 @@ package io.fencegate.benchmarks.peers;
 record Workload(boolean isLock, DurabilityClass durability, int clients, int rate, int window) {
     Workload(final boolean isLock, final DurabilityClass durability, final int clients, final int rate) {
         this(isLock, durability, clients, rate, 0);
+    }
+
+    /** Measures one block of a system. */
+    Sample measure(final MeasuredSystem system, final long durationNs) throws IOException {
+        return isPipelined()
+                ? system.measure("pipeline", durationNs, window)
+                : system.measure(isLock ? "lock" : "write", durationNs, rate);
     }
 
     boolean isPipelined() {

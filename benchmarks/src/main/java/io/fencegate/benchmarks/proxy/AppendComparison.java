@@ -8,7 +8,6 @@ import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
-import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.harness.Paired;
@@ -74,14 +73,14 @@ record AppendComparison(
     }
 
     private WarmUp newWarmUp() {
-        return new WarmUp(Duration.ofSeconds(size(0, 15, 60)));
+        return new WarmUp(Duration.ofSeconds(run.byEffort(0, 15, 60)));
     }
 
     private Paired<Sample> compare(final String name, final RedisBenchmark.Load load, final WarmUp warmUp)
             throws Exception {
         run.reportProgress(name + " appends");
         final List<ProcessHandle> ours = List.of(server.handle(), proxy.handle());
-        final long blockNs = Duration.ofMillis(size(50, 1_000, 2_000)).toNanos();
+        final long blockNs = Duration.ofMillis(run.byEffort(50, 1_000, 2_000)).toNanos();
         try (RespConnection toProxy = new RespConnection(proxy.port(), ProxyBenchmark.TIMEOUT_MS);
                 RespConnection toRedis = new RespConnection(redis.port(), ProxyBenchmark.TIMEOUT_MS)) {
             final Replies.Lock lock = Replies.lock(toProxy.call("FG.ACQUIRE", name, ProxyBenchmark.TTL_MS));
@@ -101,8 +100,8 @@ record AppendComparison(
                 final Sample sample = sample(script, blockNs, List.of(redis.handle()));
                 return checked(sample, (Long) toRedis.call("XLEN", name));
             };
-            return run.turns(size(0, 2, 2), size(1, 10, 20))
-                    .run(ourTurn, () -> proxy.whileSuspended(() -> server.whileSuspended(theirTurn)));
+            return run.rounds(run.byEffort(0, 2, 2), run.byEffort(1, 10, 20))
+                    .compare(ourTurn, () -> proxy.whileSuspended(() -> server.whileSuspended(theirTurn)));
         }
     }
 
@@ -149,9 +148,5 @@ record AppendComparison(
                         pairs.subject(Sample::cores).median(),
                         pairs.baseline(Sample::cores).median());
         return "warm-up: " + warmUp + cores;
-    }
-
-    private int size(final int smoke, final int quick, final int full) {
-        return run.effort() == Effort.SMOKE ? smoke : run.effort() == Effort.QUICK ? quick : full;
     }
 }

@@ -10,8 +10,9 @@ import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.harness.Spread;
@@ -32,44 +33,27 @@ public final class ProxyBenchmark implements Benchmark {
 
     private static final int HEAP_MB = 512;
 
-    private final List<String> launcher;
+    private final Installation installation;
 
-    /** {@code home} is the checkout, which has the launcher. */
-    public ProxyBenchmark(final Path home) {
-        launcher = List.of(home.resolve("fencegate").toAbsolutePath().toString());
-    }
-
-    @Override
-    public String name() {
-        return "proxy";
-    }
-
-    @Override
-    public String description() {
-        return "redis-benchmark through the proxy against Redis, and the proxy's heap with 5,000 locks";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of();
+    public ProxyBenchmark(final Installation installation) {
+        this.installation = installation;
     }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        try (Scratch scratch = run.scratch();
-                FencegateServer server = new FencegateServer(launcher, "laptop", newDirectory(scratch), false);
-                ServerProcess proxy = server.startProxy(newDirectory(scratch), "-Xmx" + HEAP_MB + "m")) {
-            final List<Measure> rows = new ArrayList<>(compare(run, scratch, server, proxy));
+        try (Testbed testbed = new Testbed(installation, run)) {
+            final FencegateServer server = testbed.startServer(Testbed.DEFAULT_PROFILE, false);
+            final ServerProcess proxy = testbed.add(server.startProxy(testbed.newDirectory(), "-Xmx" + HEAP_MB + "m"));
+            final List<Measure> rows = new ArrayList<>(compare(run, server, proxy));
             rows.add(holdLocks(run, proxy));
             return rows;
         }
     }
 
-    private static List<Measure> compare(
-            final Run run, final Scratch scratch, final FencegateServer server, final ServerProcess proxy)
+    private List<Measure> compare(final Run run, final FencegateServer server, final ServerProcess proxy)
             throws Exception {
-        final Programs programs = Programs.ofMachine();
-        final RedisServer redisServer = new RedisServer(programs);
+        final Programs programs = installation.programs();
+        final RedisServer redisServer = new RedisServer(programs, "redis-server");
         final Path program = programs.find("redis-benchmark");
         final String missing = program == null ? "no redis-benchmark found" : redisServer.missing();
         if (missing != null) {
@@ -78,8 +62,9 @@ public final class ProxyBenchmark implements Benchmark {
                     Measure.skipped("", AppendComparison.P50, AppendComparison.P50_GOAL, reason),
                     Measure.skipped("", AppendComparison.RATE, AppendComparison.RATE_GOAL, reason));
         }
-        try (ServerProcess redis = redisServer.start(newDirectory(scratch), false)) {
-            return new AppendComparison(run, program, scratch.directory(), server, proxy, redis).measure();
+        try (Testbed testbed = new Testbed(installation, run)) {
+            final ServerProcess redis = testbed.startPeer(redisServer, false);
+            return new AppendComparison(run, program, testbed.newDirectory(), server, proxy, redis).measure();
         }
     }
 
@@ -143,10 +128,6 @@ public final class ProxyBenchmark implements Benchmark {
     }
 
     private static Figure megabytes(final String name, final long bytes) {
-        return new Figure(name, Spread.of(new double[] {bytes / (double) (1 << 20)}), "MB");
-    }
-
-    private static Path newDirectory(final Scratch scratch) throws IOException {
-        return Files.createTempDirectory(scratch.directory().toAbsolutePath(), "process-");
+        return new Figure(name, Spread.of(bytes / (double) (1 << 20)), "MB");
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.recovery;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.run.Benchmark;
+import io.fencegate.benchmarks.run.Rounds;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.harness.Paired;
@@ -28,27 +29,8 @@ public final class RecoveryBenchmark implements Benchmark {
     private static final int RESOURCES = 500;
 
     @Override
-    public String name() {
-        return "recovery";
-    }
-
-    @Override
-    public String description() {
-        return "records replayed and verified per second, compared with a raw tailer that computes the same CRCs";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P9");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
-        final long writes = switch (run.effort()) {
-            case SMOKE -> 20_000;
-            case QUICK -> 1_000_000;
-            case FULL -> 5_000_000;
-        };
+        final long writes = run.byEffort(20_000, 1_000_000, 5_000_000);
         final String what = String.format(
                 "replay of %,d records of %d B, checksums verified: records a second",
                 writes, FilledJournal.PAYLOAD_LENGTH);
@@ -57,30 +39,22 @@ public final class RecoveryBenchmark implements Benchmark {
             final FilledJournal journal =
                     FilledJournal.fill(scratch.directory().resolve("journal"), RESOURCES, writes, run.stopped());
             if (journal == null) {
-                return List.of(Measure.skipped("P9", what, Goal.atLeast(GOAL), "stopped before it began"));
+                return List.of(Measure.skipped("P9", what, Goal.atLeast(GOAL), Run.NOT_STARTED));
             }
             final TailerBaseline tailer = new TailerBaseline(journal.directory());
             final ProductReplay product = new ProductReplay(journal);
             final int crc = tailer.replay().crc();
             final Callable<Replay> baseline = () -> tailer.replay().checked("floor", journal, crc);
+            final Rounds rounds = run.rounds(run.byEffort(0, 2, 1), run.byEffort(2, 10, 10));
             run.reportProgress("recovery beside a raw tailer");
             final Paired<Replay> recovered =
-                    turns(run, () -> product.recover().checked("recovery", journal, crc), baseline);
+                    rounds.compare(() -> product.recover().checked("recovery", journal, crc), baseline);
             run.reportProgress("audit beside a raw tailer");
-            final Paired<Replay> read = turns(run, () -> product.read().checked("audit", journal, crc), baseline);
+            final Paired<Replay> read = rounds.compare(() -> product.read().checked("audit", journal, crc), baseline);
             return List.of(
                     row("P9", what, Goal.atLeast(GOAL), recovered, "recovery"),
                     row("", what + ", as an audit reads them", Goal.reported(), read, "audit"));
         }
-    }
-
-    private static Paired<Replay> turns(final Run run, final Callable<Replay> subject, final Callable<Replay> baseline)
-            throws Exception {
-        return switch (run.effort()) {
-            case SMOKE -> run.turns(0, 2).run(subject, baseline);
-            case QUICK -> run.turns(2, 10).run(subject, baseline);
-            case FULL -> run.turns(1, 10).run(subject, baseline);
-        };
     }
 
     private static Measure row(

@@ -35,33 +35,14 @@ public final class RestartBenchmark implements Benchmark {
 
     /** Records in two journals of few resources, and resources in one with a record for each. */
     private record Lengths(long shortest, long longest, int resources) {
-        static Lengths of(final Effort effort) {
-            return switch (effort) {
-                case SMOKE -> new Lengths(2_000, 20_000, 2_000);
-                case QUICK -> new Lengths(100_000, 1_000_000, 1_000_000);
-                case FULL -> new Lengths(1_000_000, 20_000_000, 10_000_000);
-            };
-        }
-    }
-
-    @Override
-    public String name() {
-        return "restart";
-    }
-
-    @Override
-    public String description() {
-        return "time from gateway start to first response, with short and long journals and with many resources";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P10");
     }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        final Lengths lengths = Lengths.of(run.effort());
+        final Lengths lengths = run.byEffort(
+                new Lengths(2_000, 20_000, 2_000),
+                new Lengths(100_000, 1_000_000, 1_000_000),
+                new Lengths(1_000_000, 20_000_000, 10_000_000));
         return List.of(longBesideShort(run, lengths), manyResources(run, lengths.resources()));
     }
 
@@ -74,7 +55,7 @@ public final class RestartBenchmark implements Benchmark {
             final FilledJournal journal =
                     FilledJournal.fill(scratch.directory().resolve("many"), resources, resources, run.stopped());
             if (journal == null) {
-                return Measure.skipped("", what, Goal.reported(), "stopped before it began");
+                return Measure.skipped("", what, Goal.reported(), Run.NOT_STARTED);
             }
             run.reportProgress("writing its checkpoint");
             final long beganNs = System.nanoTime();
@@ -110,12 +91,13 @@ public final class RestartBenchmark implements Benchmark {
             final FilledJournal longest = FilledJournal.fill(
                     scratch.directory().resolve("long"), RESOURCES, lengths.longest(), run.stopped());
             if (shortest == null || longest == null) {
-                return Measure.skipped("P10", what, goal, "stopped before it began");
+                return Measure.skipped("P10", what, goal, Run.NOT_STARTED);
             }
             run.reportProgress("starting gateways");
             final GatewayStart longStart = new GatewayStart(driver.aeronDirectory(), longest);
             final GatewayStart shortStart = new GatewayStart(driver.aeronDirectory(), shortest);
-            final Paired<Double> pairs = turns(run, longStart, shortStart);
+            final Paired<Double> pairs = run.rounds(run.byEffort(0, 1, 1), run.byEffort(1, 10, 10))
+                    .compare(longStart, shortStart);
             final Measure row = Measure.ratio(
                             "P10", what, goal, pairs, Double::doubleValue, new Measure.Names("long", "short"), "ms")
                     .withNote("gateway, driver and client in one process, journals in the page cache");
@@ -124,13 +106,5 @@ public final class RestartBenchmark implements Benchmark {
                     : row.withNote("not judged: too short to rise above what every start costs; the goal is for 1 M"
                             + " and 20 M records (--full)");
         }
-    }
-
-    private static Paired<Double> turns(final Run run, final GatewayStart longStart, final GatewayStart shortStart)
-            throws Exception {
-        return switch (run.effort()) {
-            case SMOKE -> run.turns(0, 1).run(longStart, shortStart);
-            case QUICK, FULL -> run.turns(1, 10).run(longStart, shortStart);
-        };
     }
 }

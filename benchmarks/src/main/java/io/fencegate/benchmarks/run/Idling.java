@@ -23,13 +23,8 @@ public enum Idling {
         };
     }
 
-    /**
-     * What suits a machine: two threads spin if each has a core.
-     *
-     * @param cores of the machine
-     * @return the idling
-     */
-    public static Idling fitting(final int cores) {
-        return cores >= 2 ? SPIN : YIELD;
+    /** Returns what suits this machine: two threads spin if each has a core. */
+    public static Idling fitting() {
+        return Runtime.getRuntime().availableProcessors() >= 2 ? SPIN : YIELD;
     }
 }

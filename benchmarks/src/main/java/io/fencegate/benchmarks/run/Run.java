@@ -1,19 +1,25 @@
 package io.fencegate.benchmarks.run;
 
+import io.fencegate.benchmarks.measure.Measure.Names;
+import io.fencegate.harness.Paired;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.HdrHistogram.Histogram;
 
 /**
- * What a rig is told. Immutable.
+ * What a benchmark gets from the runner. Immutable.
  *
- * @param directory parent of whatever files it makes, on the disk that is measured
- * @param effort how much
- * @param idling of threads that wait for one another
- * @param results what it keeps beside its rows
- * @param stopped turns true when the user has had enough (Ctrl-C)
- * @param progress told what is going on, in a few words
+ * @param directory the parent of its files, on the disk that is measured
+ * @param effort how much to measure
+ * @param idling how threads wait for one another
+ * @param results takes what is saved besides the rows
+ * @param stopped turns true after Ctrl-C
+ * @param progress takes a few words on the current step
  */
 public record Run(
         Path directory,
@@ -22,34 +28,69 @@ public record Run(
         Results results,
         BooleanSupplier stopped,
         Consumer<String> progress) {
-    /** Whether to come to an end. @return true once the user has had enough; asked between blocks, at least every second */
+    /** The note of a row that was skipped after Ctrl-C. */
+    public static final String NOT_STARTED = "stopped before it began";
+
+    private static final int HISTOGRAM_DIGITS = 3;
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    /** Returns the note of a row that failed with an exception. */
+    public static String reasonOf(final Exception failure) {
+        return failure instanceof WrongResponseException ? failure.getMessage() : "the benchmark failed: " + failure;
+    }
+
+    /** Returns whether to end. Call it between blocks, at least once a second. */
     public boolean isStopped() {
         return stopped.getAsBoolean();
     }
 
-    /** Tells what is going on. @param what in a few words */
     public void reportProgress(final String what) {
         progress.accept(what);
     }
 
-    /**
-     * Turns of two subjects.
-     *
-     * @param warmups blocks of each that are not counted
-     * @param blocks of each that are
-     * @return the turns, which end early when the run is stopped
-     */
-    public Alternation turns(final int warmups, final int blocks) {
-        return new Alternation(warmups, blocks, stopped);
+    /** Returns the value for this run's effort. */
+    public <T> T byEffort(final T smoke, final T quick, final T full) {
+        return switch (effort) {
+            case SMOKE -> smoke;
+            case QUICK -> quick;
+            case FULL -> full;
+        };
     }
 
-    /**
-     * A directory for this rig alone, on the disk that is measured; gone when it is closed, also by Ctrl-C.
-     *
-     * @return the directory
-     * @throws IOException if none can be made
-     */
+    /** Returns rounds that end early when this run is stopped. */
+    public Rounds rounds(final int warmups, final int rounds) {
+        return new Rounds(warmups, rounds, stopped);
+    }
+
+    /** Saves the latencies of all blocks together as a line of a chart, unless there are no blocks. */
+    public <T> void save(
+            final String chart, final String line, final List<T> blocks, final Function<T, Histogram> latencies) {
+        if (!blocks.isEmpty()) {
+            results.histogram(chart, line, merge(blocks, latencies));
+        }
+    }
+
+    /** Saves the latencies of a system and of its baseline as two lines of a chart. */
+    public <T> void save(
+            final String chart, final Names lines, final Paired<T> pairs, final Function<T, Histogram> latencies) {
+        save(chart, lines.subject(), pairs.subjects(), latencies);
+        save(chart, lines.baseline(), pairs.baselines(), latencies);
+    }
+
+    /** Returns the latencies of one or more blocks together. */
+    public static <T> Histogram merge(final List<T> blocks, final Function<T, Histogram> latencies) {
+        final Histogram all = new Histogram(HISTOGRAM_DIGITS);
+        blocks.forEach(block -> all.add(latencies.apply(block)));
+        return all;
+    }
+
+    /** Creates a temporary directory on the disk that is measured. */
     public Scratch scratch() throws IOException {
         return new Scratch(directory);
+    }
+
+    /** Creates a temporary directory for media drivers, in shared memory if that is writable. */
+    public Scratch buffers() throws IOException {
+        return new Scratch(Files.isWritable(MEMORY) ? MEMORY : directory);
     }
 }

@@ -13,8 +13,6 @@ import io.fencegate.benchmarks.sequencer.ClusterPair.Shape;
 import io.fencegate.benchmarks.sequencer.LeaseCycle.Times;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.harness.Paired;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,28 +42,12 @@ public final class AcquireBenchmark implements Benchmark {
     private static final double RATIO_MAX = 1.2;
     private static final String RESOURCE = "benchmarks/lease-00000001";
     private static final Names NAMES = new Names("sequencer", "floor");
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final Shape MAIN = new Shape(3, 0, Idling.YIELD);
     private static final List<Shape> OTHERS =
             List.of(new Shape(3, 0, Idling.BACKOFF), new Shape(3, 1, Idling.YIELD), new Shape(1, 0, Idling.YIELD));
     private static final int WINDOW = 64;
     private static final int COMMANDS_OF_A_LEASE = 2;
     private static final int CALLS_OF_A_CYCLE = 3;
-
-    @Override
-    public String name() {
-        return "acquire";
-    }
-
-    @Override
-    public String description() {
-        return "lease command latency on 3 nodes, compared with an echo-only cluster";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of(GOAL);
-    }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
@@ -102,12 +84,11 @@ public final class AcquireBenchmark implements Benchmark {
             throws Exception {
         if (run.isStopped()) {
             return List.of(
-                    Measure.skipped(GOAL, what(shape, "acquire: p50"), Goal.reported(), "stopped before it began"));
+                    Measure.skipped(GOAL, what(shape, "acquire: p50"), Goal.reported(), Run.NOT_STARTED));
         }
         run.reportProgress("starting " + shape);
-        final Path memory = Files.isWritable(MEMORY) ? MEMORY : run.directory();
         try (Scratch scratch = run.scratch();
-                Scratch buffers = new Scratch(memory);
+                Scratch buffers = run.buffers();
                 ClusterPair pair =
                         new ClusterPair(shape, scratch.directory(), buffers.directory(), RESOURCE, EchoService::new)) {
             return measure(run, shape, pair, size, isWhole);
@@ -133,8 +114,8 @@ public final class AcquireBenchmark implements Benchmark {
             throws Exception {
         final LeaseCycle cycle = new LeaseCycle(pair.client(), RESOURCE);
         run.reportProgress("leases, nodes=" + shape.nodes());
-        final Paired<Times> pairs = run.turns(size.warmups(), size.blocks())
-                .run(
+        final Paired<Times> pairs = run.rounds(size.warmups(), size.blocks())
+                .compare(
                         () -> pair.ofSubject(() -> cycle.run(Times.empty()), () -> {
                             final Times times = Times.empty();
                             for (int i = 0; i < size.cycles(); i++) {
@@ -143,8 +124,7 @@ public final class AcquireBenchmark implements Benchmark {
                             return times;
                         }),
                         () -> Times.same(echoes(pair, CALLS_OF_A_CYCLE * size.cycles(), 1)));
-        keep(run, shape, "sequencer", pairs.subjects(), Times::acquire);
-        keep(run, shape, "floor", pairs.baselines(), Times::acquire);
+        run.save("sequencer", new Names("sequencer" + suffix(shape), "floor" + suffix(shape)), pairs, Times::acquire);
         final Goal goal = shape.equals(MAIN) ? Goal.atMost(RATIO_MAX) : Goal.reported();
         final List<Measure> rows = new ArrayList<>();
         rows.add(row(what(shape, "acquire: p50"), goal, pairs, times -> times.acquire(), 50));
@@ -162,8 +142,8 @@ public final class AcquireBenchmark implements Benchmark {
         try (FencegateClient first = pair.newClient();
                 FencegateClient second = pair.newClient()) {
             final HandOver handOver = new HandOver(first, second, RESOURCE);
-            final Paired<Histogram> pairs = run.turns(size.warmups(), size.blocks())
-                    .run(
+            final Paired<Histogram> pairs = run.rounds(size.warmups(), size.blocks())
+                    .compare(
                             () -> pair.ofSubject(() -> handOver.run(ClusterPair.histogram()), () -> {
                                 final Histogram times = ClusterPair.histogram();
                                 for (int i = 0; i < size.handOvers(); i++) {
@@ -188,8 +168,8 @@ public final class AcquireBenchmark implements Benchmark {
         run.reportProgress("pipelined, nodes=" + shape.nodes());
         final LeasePipeline pipeline = new LeasePipeline(pair.client(), "benchmarks/pipelined-", WINDOW);
         final int commands = COMMANDS_OF_A_LEASE * size.pipelined();
-        final Paired<Double> pairs = run.turns(size.warmups(), size.blocks())
-                .run(
+        final Paired<Double> pairs = run.rounds(size.warmups(), size.blocks())
+                .compare(
                         () -> pair.ofSubject(
                                 () -> pipeline.run(1), () -> rate(commands, pipeline.run(size.pipelined()))),
                         () -> pair.ofBaseline(() -> {
@@ -235,19 +215,6 @@ public final class AcquireBenchmark implements Benchmark {
             final double percentile) {
         return Measure.ratio(
                 GOAL, what, goal, pairs, block -> times.apply(block).getValueAtPercentile(percentile), NAMES, "ns");
-    }
-
-    private static void keep(
-            final Run run,
-            final Shape shape,
-            final String line,
-            final List<Times> blocks,
-            final Function<Times, Histogram> times) {
-        if (!blocks.isEmpty()) {
-            final Histogram all = ClusterPair.histogram();
-            blocks.forEach(block -> all.add(times.apply(block)));
-            run.results().histogram("sequencer", line + suffix(shape), all);
-        }
     }
 
     private static String suffix(final Shape shape) {

@@ -5,11 +5,7 @@ import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
-import io.fencegate.client.connection.address.LocalEndpoints;
 import java.lang.management.ManagementFactory;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -26,22 +22,14 @@ public final class LockMemory {
     /**
      * Runs the measurement.
      *
-     * @param args the server's state directory, the number of lock cycles, and the number of locks to hold
+     * @param args a connection string, the number of lock cycles, and the number of locks to hold
      */
     public static void main(final String[] args) throws InterruptedException {
-        try (FencegateConnection gate = FencegateConnection.connect(urlOf(Path.of(args[0])))) {
+        try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
             final double perCycle = allocatedPerCycle(gate, Integer.parseInt(args[1]));
             final double perLock = retainedPerLock(gate, Integer.parseInt(args[2]));
             System.out.println(perCycle + " " + perLock);
         }
-    }
-
-    /** Not {@code fencegate:local}, which reads a file every second: that would count as allocation by the cycles. */
-    private static String urlOf(final Path stateDirectory) {
-        final LocalEndpoints endpoints = LocalEndpoints.read(stateDirectory);
-        final String aeronDirectory = URLEncoder.encode(endpoints.aeronDirectory(), StandardCharsets.UTF_8);
-        return "fencegate://" + endpoints.sequencer().replaceFirst("^0=", "")
-                + "?ttl=1h&timeout=60s&gateway=ipc&aeron-dir=" + aeronDirectory.replace("+", "%20");
     }
 
     private static double allocatedPerCycle(final FencegateConnection gate, final int cycles)

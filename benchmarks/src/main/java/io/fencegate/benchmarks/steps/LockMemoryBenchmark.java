@@ -3,12 +3,12 @@ package io.fencegate.benchmarks.steps;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
-import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Spread;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The heap use of locks in the thread-safe API. {@link LockMemory} measures it, against a server in another process. */
@@ -20,42 +20,23 @@ public final class LockMemoryBenchmark implements Benchmark {
     /** By default a full collection leaves some garbage in place, which would count as heap in use. */
     private static final List<String> FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0");
 
-    private final List<String> launcher;
+    private final Installation installation;
 
-    /** {@code home} is the checkout, which has the launcher. */
-    public LockMemoryBenchmark(final Path home) {
-        this.launcher = List.of(home.resolve("fencegate").toAbsolutePath().toString());
-    }
-
-    @Override
-    public String name() {
-        return "locks";
-    }
-
-    @Override
-    public String description() {
-        return "allocation per lock cycle, and heap per held lock, in the thread-safe API";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P11");
+    public LockMemoryBenchmark(final Installation installation) {
+        this.installation = installation;
     }
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
-        final int locks = switch (run.effort()) {
-            case SMOKE -> 1_000;
-            case QUICK -> 10_000;
-            case FULL -> 50_000;
-        };
+        final int locks = run.byEffort(1_000, 10_000, 50_000);
         final int cycles = locks / 5;
         final String line;
         run.reportProgress(String.format("%,d lock cycles, then %,d held locks", cycles, locks));
-        try (Scratch scratch = run.scratch();
-                FencegateServer server = new FencegateServer(launcher, "laptop", scratch.directory(), false)) {
-            final List<String> arguments = List.of(
-                    server.endpointsFile().getParent().toString(), Integer.toString(cycles), Integer.toString(locks));
+        try (Testbed testbed = new Testbed(installation, run)) {
+            // Not the local URL, with which the client reads a file every second: that would count as allocation.
+            final String url =
+                    testbed.startServer(Testbed.DEFAULT_PROFILE, false).url(Transport.IPC);
+            final List<String> arguments = List.of(url, Integer.toString(cycles), Integer.toString(locks));
             line = ChildJvm.lineOf(FLAGS, LockMemory.class, arguments, run);
         }
         if (line == null) {

@@ -61,31 +61,9 @@ public final class MemoryBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "memory";
-    }
-
-    @Override
-    public String description() {
-        return "off-heap and heap memory per resource in a full fence table";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P11");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
-        final int resources = switch (run.effort()) {
-            case SMOKE -> 100_000;
-            case QUICK -> 1_000_000;
-            case FULL -> 10_000_000;
-        };
-        final int samplesWanted = switch (run.effort()) {
-            case SMOKE -> 1;
-            case QUICK, FULL -> 3;
-        };
+        final int resources = run.byEffort(100_000, 1_000_000, 10_000_000);
+        final int samplesWanted = run.byEffort(1, 3, 3);
         final List<Sample> samples = new ArrayList<>();
         while (samples.size() < samplesWanted && !run.isStopped()) {
             run.reportProgress(String.format("a table of %,d resources in a process of its own", resources));
@@ -107,8 +85,8 @@ public final class MemoryBenchmark implements Benchmark {
         final String onHeap = table + "bytes a resource on the heap";
         if (samples.isEmpty()) {
             return List.of(
-                    Measure.skipped("P11", offHeap, Goal.atMost(GOAL_OFF_HEAP), "stopped before it began"),
-                    Measure.skipped("P11", onHeap, Goal.atMost(0), "stopped before it began"));
+                    Measure.skipped("P11", offHeap, Goal.atMost(GOAL_OFF_HEAP), Run.NOT_STARTED),
+                    Measure.skipped("P11", onHeap, Goal.atMost(0), Run.NOT_STARTED));
         }
         final Measure outside = Measure.value(
                         "P11",

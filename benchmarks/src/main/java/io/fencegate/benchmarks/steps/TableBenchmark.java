@@ -69,28 +69,13 @@ public final class TableBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "table";
-    }
-
-    @Override
-    public String description() {
-        return "random fence checks at several table sizes, compared with dependent memory reads";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of("P4");
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         final List<Integer> sizes =
                 run.effort() == Effort.SMOKE ? List.of(1_000) : List.of(1_000, 1_000_000, 10_000_000);
         final List<Measure> rows = new ArrayList<>();
         for (final int size : sizes) {
             if (run.isStopped()) {
-                rows.add(Measure.skipped("P4", what(size), Goal.atMost(GOAL), "stopped before it began"));
+                rows.add(Measure.skipped("P4", what(size), Goal.atMost(GOAL), Run.NOT_STARTED));
             } else {
                 rows.add(measure(run, size));
             }
@@ -112,7 +97,7 @@ public final class TableBenchmark implements Benchmark {
             final Walker check = new Walker(fences::walk, extent);
             final Walker read = new Walker(baseline::walk, extent);
             final Paired<Double> pairs =
-                    run.turns(extent.warmups(), extent.blocks()).run(check::block, read::block);
+                    run.rounds(extent.warmups(), extent.blocks()).compare(check::block, read::block);
             if (pairs.isComplete() && check.place != read.place) {
                 throw new WrongResponseException("check and baseline visited different entries: resources=" + resources
                         + " check=" + check.place + " baseline=" + read.place);

@@ -9,7 +9,6 @@ import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.DiskSpace;
-import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /**
  * Writes that are on disk when they are answered, beside an append and fdatasync of the same file.
@@ -63,23 +61,8 @@ public final class DiskBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "disk";
-    }
-
-    @Override
-    public String description() {
-        return "durability=disk: latency compared with append plus fdatasync, and writes per sync";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of(ID);
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
-        final Size size = Size.of(run.effort());
+        final Size size = run.byEffort(new Size(0, 2, 20), new Size(1, 10, 200), new Size(3, 20, 500));
         final Optional<String> lack = diskSpace.lacks(run.directory(), size.length());
         if (lack.isPresent()) {
             return List.of(
@@ -115,13 +98,13 @@ public final class DiskBenchmark implements Benchmark {
         try (ThroughputGateway gateway = new ThroughputGateway(config)) {
             final ClosedWriters writers =
                     new ClosedWriters(gateway, new ResponseTimeout(config.idling().strategy()));
-            pairs = run.turns(size.warmups(), size.blocks())
-                    .run(() -> writers.block(limit, run::isStopped), () -> baseline.block(limit, run::isStopped));
+            pairs = run.rounds(size.warmups(), size.blocks())
+                    .compare(() -> writers.block(limit, run::isStopped), () -> baseline.block(limit, run::isStopped));
             gateway.verify();
         }
         final int writers = config.writers();
-        keep(run, "gateway-" + writers + "-writers", pairs.subjects());
-        keep(run, "floor-beside-" + writers + "-writers", pairs.baselines());
+        final Names lines = new Names("gateway-" + writers + "-writers", "floor-beside-" + writers + "-writers");
+        run.save("disk", lines, pairs, SyncedBlock::latencies);
         final Measure latency = Measure.ratio(
                         ID,
                         latencyOf(writers),
@@ -146,14 +129,6 @@ public final class DiskBenchmark implements Benchmark {
         return pairs.isComplete()
                 ? row
                 : row.partial("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
-    }
-
-    private static void keep(final Run run, final String line, final List<SyncedBlock> blocks) {
-        if (!blocks.isEmpty()) {
-            final Histogram all = Limit.histogram();
-            blocks.forEach(block -> all.add(block.latencies()));
-            run.results().histogram("disk", line, all);
-        }
     }
 
     /** Spins only where each of the three threads has a core. */
@@ -181,14 +156,6 @@ public final class DiskBenchmark implements Benchmark {
      * @param writes in a block, of each writer
      */
     private record Size(int warmups, int blocks, int writes) {
-        static Size of(final Effort effort) {
-            return switch (effort) {
-                case SMOKE -> new Size(0, 2, 20);
-                case QUICK -> new Size(1, 10, 200);
-                case FULL -> new Size(3, 20, 500);
-            };
-        }
-
         /** Bytes of all journals and queues together. */
         long length() {
             final long writers = 2L * (1 + WRITERS);

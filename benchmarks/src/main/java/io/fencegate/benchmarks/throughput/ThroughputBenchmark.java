@@ -59,21 +59,6 @@ public final class ThroughputBenchmark implements Benchmark {
     }
 
     @Override
-    public String name() {
-        return "throughput";
-    }
-
-    @Override
-    public String description() {
-        return "pipelined writes per second over IPC, compared with appends to a raw queue";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of(ID);
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         final List<Measure> rows = new ArrayList<>();
         for (final Size size : Size.of(run.effort())) {
@@ -107,8 +92,8 @@ public final class ThroughputBenchmark implements Benchmark {
                     length,
                     run.idling());
             final Path baseline = scratch.directory().resolve("floor");
-            pairs = run.turns(size.warmups(), size.blocks())
-                    .run(
+            pairs = run.rounds(size.warmups(), size.blocks())
+                    .compare(
                             () -> subject(config, size, () -> layout.apply(Threading.LINE), run::isStopped),
                             () -> baseline(baseline, size, run::isStopped));
         }
@@ -159,11 +144,7 @@ public final class ThroughputBenchmark implements Benchmark {
         final long first = stream.acknowledged();
         long last = first + writes;
         while (stream.acknowledged() < last) {
-            int workCount = 0;
-            while (workCount < OFFERS_PER_TURN && stream.offered() < last && stream.offer()) {
-                workCount++;
-            }
-            workCount += stream.poll();
+            final int workCount = stream.offerUpTo(Math.min(last, stream.offered() + OFFERS_PER_TURN)) + stream.poll();
             gateway.checkAlive();
             timeout.after(workCount);
             if (stopped.getAsBoolean()) {

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.benchmarks.local.GatedIdleStrategy;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.WrongResponseException;
@@ -12,14 +12,8 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.storage.FenceLimits;
-import io.fencegate.storage.Gateway;
-import io.fencegate.storage.GatewayConfig;
-import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.line.GatewayCounter;
@@ -42,10 +36,8 @@ final class ThroughputGateway implements AutoCloseable {
 
     private static final int RETRANSMIT_LENGTH = 16 << 20;
 
-    private final GatedIdleStrategy gate;
     private final List<WriteStream> streams = new ArrayList<>();
-    private volatile String failure;
-    private Gateway gateway;
+    private final InProcessGateway gateway;
     private FencegateClient client;
 
     /**
@@ -54,20 +46,14 @@ final class ThroughputGateway implements AutoCloseable {
      * @param config of all
      */
     ThroughputGateway(final Config config) {
-        gate = new GatedIdleStrategy(config.idling().strategy());
+        gateway = new InProcessGateway(
+                config.aeronDirectory(),
+                Endpoints.ipc(),
+                JournalConfig.of(config.directory()),
+                config.durability(),
+                SessionLimits.DEFAULT,
+                config.idling());
         try {
-            gateway = Gateway.launch(
-                    new GatewayConfig(
-                            config.aeronDirectory(),
-                            Endpoints.ipc(),
-                            JournalConfig.of(config.directory()),
-                            config.durability(),
-                            FenceLimits.DEFAULT,
-                            SessionLimits.DEFAULT,
-                            Threading.SHARED.withLine(() -> gate),
-                            SealKey.Source.of(),
-                            CredentialBook.NONE),
-                    (agent, cause) -> failure = "agent=" + agent + " cause=" + cause);
             client = FencegateClient.connect(WriteStream.pauseTolerant(config.aeronDirectory(), Endpoints.IPC_REQUESTS)
                     .withWriter(WriterConfig.DEFAULT.withRoom(
                             config.writers() == 1 ? RETRANSMIT_LENGTH : WriterConfig.RETRANSMIT_LENGTH_MIN, WINDOW)));
@@ -107,19 +93,17 @@ final class ThroughputGateway implements AutoCloseable {
 
     /** Syncs that answers waited for. @return since the start */
     long syncs() {
-        return gateway.counters().get(GatewayCounter.SYNCS);
+        return gateway.gateway().counters().get(GatewayCounter.SYNCS);
     }
 
     /** Asked by whoever waits for an answer. @throws WrongResponseException if the gateway died */
     void checkAlive() {
-        if (failure != null) {
-            throw new WrongResponseException("gateway died: " + failure);
-        }
+        gateway.checkAlive();
     }
 
     /** What was written is there: the gateway counted as many writes, and the last of each stream reads back. */
     void verify() {
-        final long accepted = gateway.counters().answers(Verdict.ACCEPTED);
+        final long accepted = gateway.gateway().counters().answers(Verdict.ACCEPTED);
         final long acknowledged = streams.stream().mapToLong(WriteStream::acknowledged).sum();
         if (accepted != acknowledged) {
             throw new WrongResponseException("accepted=" + accepted + " answered=" + acknowledged);
@@ -129,12 +113,12 @@ final class ThroughputGateway implements AutoCloseable {
 
     /** The line may run. @param open false: it gives its core away */
     void open(final boolean open) {
-        gate.open(open);
+        gateway.open(open);
     }
 
     @Override
     public void close() {
-        gate.open(true);
+        gateway.open(true);
         CloseHelper.closeAll(streams);
         CloseHelper.closeAll(client, gateway);
     }

@@ -12,6 +12,7 @@ import io.fencegate.benchmarks.report.ResultsFolder;
 import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,9 @@ class OfferedLoadBenchmarkTest {
     void eachTransportGetsRowsAndAPlot() throws Exception {
         final ResultsFolder results = new ResultsFolder(directory.resolve("results"), Environment.look());
 
-        final List<Measure> rows = new OfferedLoadBenchmark(Programs.ownJava(Fencegate.class))
+        final Installation installation =
+                new Installation(Programs.ownJava(Fencegate.class), Programs.ofMachine(), peer -> null);
+        final List<Measure> rows = new OfferedLoadBenchmark(installation)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, results, () -> false, what -> {}));
 
         rows.forEach(row -> assertEquals(Outcome.REPORTED, row.outcome(), row::toString));

@@ -12,6 +12,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,9 @@ class TailBenchmarkTest {
     void bothRatesAreJudgedAndNothingIsLeft() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
 
-        final List<Measure> rows = new TailBenchmark(Programs.ownJava(Fencegate.class))
+        final Installation installation =
+                new Installation(Programs.ownJava(Fencegate.class), Programs.ofMachine(), peer -> null);
+        final List<Measure> rows = new TailBenchmark(installation)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
 
         final Goal tail = Goal.atMost(1.5);

@@ -17,6 +17,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ class BrokenPeersTest {
                 false);
         final List<String> launcher = Programs.java(System.getProperty("java.class.path"), Fencegate.class.getName());
         launcher.addAll(1, ChildProcess.flags());
-        return new PeersBenchmark(size, List.of(systems), OF_THIS_TEST, launcher)
+        return new PeersBenchmark(new Installation(launcher, Programs.ofMachine(), OF_THIS_TEST), size, List.of(systems))
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

@@ -13,6 +13,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PeersBenchmarkTest {
     @Test
     void aPeerThatIsNotInstalledIsSkippedAloud(@TempDir final Path directory) throws Exception {
-        final PeersBenchmark benchmark = new PeersBenchmark(
-                null, PeerSystems.all(new Programs(List.of(directory)), peer -> null), peer -> null, List.of());
+        final PeersBenchmark benchmark = new PeersBenchmark(new Installation(List.of(), new Programs(List.of(directory)), peer -> null));
         final List<Measure> rows = benchmark.run(new Run(
                 directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> assertTrue(true, what)));
         assertEquals(PeerSystems.names().size(), rows.size());

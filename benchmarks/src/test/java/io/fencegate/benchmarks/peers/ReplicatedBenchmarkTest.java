@@ -18,6 +18,7 @@ import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,8 @@ class ReplicatedBenchmarkTest {
                 2,
                 TimeUnit.MILLISECONDS.toNanos(20),
                 false);
-        return new ReplicatedBenchmark(size, List.of(8), systems, libraries, launcher())
+        final Installation installation = new Installation(launcher(), Programs.ofMachine(), libraries);
+        return new ReplicatedBenchmark(installation, size, List.of(8), systems)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

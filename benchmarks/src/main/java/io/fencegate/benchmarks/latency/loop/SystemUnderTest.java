@@ -1,46 +1,42 @@
 package io.fencegate.benchmarks.latency.loop;
 
+import io.fencegate.benchmarks.run.WrongResponseException;
+
 /**
- * What is measured: takes messages of one or more writers, and answers each, a writer's own in the order in which they
- * were sent. It checks every answer itself. Between two blocks it is paused, so that another subject has the cores for
- * itself.
- *
- * <p>The thread that measures, which is the client of every subject.
+ * Takes messages from one or more writers and responds to each, in the order of its writer. It checks every response
+ * itself. Only the measuring thread calls it.
  */
 public interface SystemUnderTest extends AutoCloseable {
-    /** How many there are that send. @return at least 1 */
-    int writers();
+    default int writers() {
+        return 1;
+    }
 
     /**
-     * Sends the next message of a writer, unless it cannot be taken now.
+     * Sends a writer's next message, or returns false if that must be tried again. Writers count from 0.
      *
-     * @param writer from 0
-     * @return false if it must be tried again
-     * @throws io.fencegate.benchmarks.run.WrongResponseException if it can never be taken
+     * @throws WrongResponseException if it can never be sent
      */
     boolean offer(int writer);
 
     /**
-     * Takes in what has been answered. A driver that has no thread of its own works in here too.
+     * Reports the responses that have arrived, and returns the work count. It also runs a driver that has no thread.
      *
-     * @param responses is told of each answer, once it was checked
-     * @return work done
-     * @throws io.fencegate.benchmarks.run.WrongResponseException if an answer is not the right one
+     * @throws WrongResponseException if a response is wrong
      */
     int poll(Responses responses);
 
-    /** The other threads of this subject may run from now on. */
-    void resume();
+    /** Lets the system's other threads run. */
+    default void resume() {}
 
-    /** The other threads of this subject give their cores away until {@link #resume}. */
-    void pause();
+    /** Makes its other threads in this JVM give up their cores until {@link #resume}, while another is measured. */
+    default void pause() {}
 
     @Override
     void close();
 
-    /** Told of answers. */
+    /** Receives checked responses. */
     interface Responses {
-        /** The oldest message of this writer that had no answer yet was answered, rightly. @param writer from 0 */
+        /** The writer's oldest pending message has its response. */
         void onResponse(int writer);
     }
 }

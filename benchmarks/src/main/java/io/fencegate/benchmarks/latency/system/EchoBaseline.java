@@ -70,11 +70,6 @@ public final class EchoBaseline implements SystemUnderTest {
     }
 
     @Override
-    public int writers() {
-        return 1;
-    }
-
-    @Override
     public boolean offer(final int writer) {
         return client.offer(writer);
     }

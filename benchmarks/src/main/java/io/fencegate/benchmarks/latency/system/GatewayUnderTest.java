@@ -2,19 +2,13 @@ package io.fencegate.benchmarks.latency.system;
 
 import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
 import io.fencegate.benchmarks.local.FreeEndpoints;
-import io.fencegate.benchmarks.local.GatedIdleStrategy;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
-import io.fencegate.storage.GatewayConfig;
-import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,12 +31,9 @@ public final class GatewayUnderTest implements SystemUnderTest {
 
     private final List<FencegateClient> clients = new ArrayList<>();
     private final List<WriteStream> writers = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
     private final SystemConfig config;
-    private final GatedIdleStrategy gate;
     private final Endpoints endpoints;
-    private volatile String failure;
-    private Gateway gateway;
+    private final InProcessGateway gateway;
     private Responses responses;
 
     /**
@@ -52,25 +43,20 @@ public final class GatewayUnderTest implements SystemUnderTest {
      */
     public GatewayUnderTest(final SystemConfig config) {
         this.config = config;
-        gate = new GatedIdleStrategy(config.idling().strategy());
         endpoints = config.driver().transport() == Transport.IPC ? Endpoints.ipc() : FreeEndpoints.ofGateway();
+        final JournalConfig journal = new JournalConfig(
+                journal(),
+                config.segmentLength(),
+                JournalConfig.FREE_FLOOR_BYTES_DEFAULT,
+                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        gateway = new InProcessGateway(
+                config.driver().aeronDirectory(),
+                endpoints,
+                journal,
+                config.durability(),
+                config.sessions(),
+                config.idling());
         try {
-            gateway = Gateway.launch(
-                    new GatewayConfig(
-                            config.driver().aeronDirectory(),
-                            endpoints,
-                            new JournalConfig(
-                                    journal(),
-                                    config.segmentLength(),
-                                    JournalConfig.FREE_FLOOR_BYTES_DEFAULT,
-                                    JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT),
-                            config.durability(),
-                            FenceLimits.DEFAULT,
-                            config.sessions(),
-                            threading(),
-                            SealKey.Source.of(),
-                            CredentialBook.NONE),
-                    this::onFailure);
             final ClientConfig client = client();
             // One comes and goes before, as in the warm-up of a gateway process: what that needs is loaded by then.
             try (FencegateClient visitor = FencegateClient.connect(client)) {
@@ -82,24 +68,11 @@ public final class GatewayUnderTest implements SystemUnderTest {
                 writers.add(new WriteStream(
                         clients.get(i), RESOURCE + i, 1, config.messageLength(), () -> responses.onResponse(writer)));
             }
-            gate.open(false);
+            gateway.open(false);
         } catch (final RuntimeException e) {
             close();
             throw e;
         }
-    }
-
-    private Threading threading() {
-        return Threading.SHARED.withLine(() -> gate).withThreads(work -> {
-            final Thread thread = new Thread(work);
-            threads.add(thread);
-            return thread;
-        });
-    }
-
-    /** Called by the thread of an agent that died. */
-    private void onFailure(final String agent, final Throwable cause) {
-        failure = "agent=" + agent + " cause=" + cause;
     }
 
     /** Channel on which clients reach the gateway. @return as the client library takes it */
@@ -126,15 +99,11 @@ public final class GatewayUnderTest implements SystemUnderTest {
 
     /** The gateway itself. @return running */
     public Gateway gateway() {
-        return gateway;
+        return gateway.gateway();
     }
 
-    /** The thread of the line. @return it */
-    public Thread line() {
-        return threads.stream()
-                .filter(thread -> Threading.LINE.equals(thread.getName()))
-                .findFirst()
-                .orElseThrow();
+    public Thread eventLoop() {
+        return gateway.eventLoop();
     }
 
     @Override
@@ -150,9 +119,7 @@ public final class GatewayUnderTest implements SystemUnderTest {
     @Override
     public int poll(final Responses listener) {
         responses = listener;
-        if (failure != null) {
-            throw new WrongResponseException("gateway died: " + failure);
-        }
+        gateway.checkAlive();
         int workCount = config.driver().doWork();
         for (int i = 0; i < writers.size(); i++) {
             workCount += writers.get(i).poll();
@@ -162,17 +129,17 @@ public final class GatewayUnderTest implements SystemUnderTest {
 
     @Override
     public void resume() {
-        gate.open(true);
+        gateway.open(true);
     }
 
     @Override
     public void pause() {
-        gate.open(false);
+        gateway.open(false);
     }
 
     @Override
     public void close() {
-        gate.open(true);
+        gateway.open(true);
         config.driver().giveBack();
         CloseHelper.closeAll(writers);
         CloseHelper.closeAll(clients);

@@ -60,11 +60,6 @@ public final class PingClient implements SystemUnderTest {
     }
 
     @Override
-    public int writers() {
-        return 1;
-    }
-
-    @Override
     public boolean offer(final int writer) {
         ping.putLong(0, sent + 1);
         ping.putLong(ping.capacity() - Long.BYTES, sent + 1);
@@ -91,16 +86,6 @@ public final class PingClient implements SystemUnderTest {
         }
         acknowledged = expected;
         responses.onResponse(0);
-    }
-
-    @Override
-    public void resume() {
-        // The echo's owner does that.
-    }
-
-    @Override
-    public void pause() {
-        // As in resume().
     }
 
     @Override

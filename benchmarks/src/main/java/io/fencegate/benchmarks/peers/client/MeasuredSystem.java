@@ -14,11 +14,6 @@ import java.util.stream.Stream;
  * @param loads the clients, which are loaded at the same time
  */
 public record MeasuredSystem(String name, List<ProcessHandle> servers, List<LoadProcess> loads) {
-    /** Creates a subject whose clients are one process. */
-    public MeasuredSystem(final String name, final List<ProcessHandle> servers, final LoadProcess load) {
-        this(name, servers, List.of(load));
-    }
-
     /** Returns the first process of the clients. */
     public LoadProcess load() {
         return loads.get(0);

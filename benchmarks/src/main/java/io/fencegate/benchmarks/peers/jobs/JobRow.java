@@ -6,6 +6,7 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.PeerLine;
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import java.util.List;
@@ -25,7 +26,7 @@ record JobRow(Job job, Job.Target target, String profile, List<JobRun.Result> ou
     Measure measure(final int starts, final int rounds) {
         final JobRun.Result first = peer.get(0);
         final Job.Metric metric = target.metric();
-        final Goal goal = profile.equals(JobsBenchmark.DEFAULT_PROFILE) ? target.goal() : target.spinningGoal();
+        final Goal goal = profile.equals(Testbed.DEFAULT_PROFILE) ? target.goal() : target.spinningGoal();
         final Measure pooled = Measure.ratio(
                 "",
                 job.title() + "; " + profile + " " + target.transport().name() + " " + metric.title + " against "

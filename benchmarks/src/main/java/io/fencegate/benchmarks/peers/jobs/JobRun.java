@@ -1,12 +1,15 @@
 package io.fencegate.benchmarks.peers.jobs;
 
-import io.fencegate.benchmarks.peers.Rounds;
 import io.fencegate.benchmarks.peers.WarmUp;
+import io.fencegate.benchmarks.peers.client.ConnectionPeer;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
+import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Testbed;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -31,6 +34,14 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Meas
      */
     record Result(String name, String version, WarmUp warmUp, List<Sample> samples) {}
 
+    /** Starts processes that use Fencegate's server through the thread-safe API. */
+    static MeasuredSystem startClients(
+            final Testbed testbed, final FencegateServer server, final Transport transport, final int processes)
+            throws IOException {
+        final String url = transport == Transport.IPC ? server.localUrl() : server.url(transport);
+        return testbed.startClients("Fencegate", server, ConnectionPeer.class, url, processes);
+    }
+
     /** Returns one result for each subject. It has fewer samples if the run was stopped. */
     List<Result> measure() throws Exception {
         final List<String> versions = new ArrayList<>();
@@ -41,11 +52,8 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Meas
             }
         }
         final List<WarmUp> warmUps = WarmUp.inTurns(subjects, size.warmUpMax(), run::isStopped, this::block);
-        final List<List<Sample>> samples = new Rounds(
-                        0, size.blocks().rounds(), size.blocks().blockNs(), run::isStopped)
-                .run(subjects.stream()
-                        .<Rounds.Turn>map(subject -> durationNs -> block(subject, durationNs))
-                        .toList());
+        final List<List<Sample>> samples = run.rounds(0, size.blocks().rounds())
+                .run(subjects, subject -> block(subject, size.blocks().blockNs()));
         final List<Result> results = new ArrayList<>();
         for (int i = 0; i < subjects.size(); i++) {
             subjects.get(i).load().call(job.load().proof());

@@ -6,13 +6,12 @@ import io.fencegate.benchmarks.peers.PeerSystem;
 import io.fencegate.benchmarks.peers.PeerSystems;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
-import io.fencegate.benchmarks.peers.server.Libraries;
-import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
-import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,49 +20,22 @@ import java.util.concurrent.Callable;
  * Compares whole jobs through the thread-safe API with peers. Each job and profile gets new processes: the packaged
  * server, the peers' servers, and their clients. A job that cannot be measured gets a row that says why.
  */
-public final class JobsBenchmark {
-    static final String DEFAULT_PROFILE = "laptop";
-
+public final class JobsBenchmark implements Benchmark {
+    private final Installation installation;
     private final JobsSize size;
     private final List<PeerSystem> systems;
-    private final Libraries libraries;
-    private final List<String> launcher;
 
-    JobsBenchmark(
-            final JobsSize size,
-            final List<PeerSystem> systems,
-            final Libraries libraries,
-            final List<String> launcher) {
+    public JobsBenchmark(final Installation installation, final JobsSize size) {
+        this(installation, size, PeerSystems.ofJobs(installation.programs(), installation.libraries()));
+    }
+
+    JobsBenchmark(final Installation installation, final JobsSize size, final List<PeerSystem> systems) {
+        this.installation = installation;
         this.size = size;
         this.systems = List.copyOf(systems);
-        this.libraries = libraries;
-        this.launcher = List.copyOf(launcher);
     }
 
-    /**
-     * Creates a rig.
-     *
-     * @param home of the sources, where the peers are below {@code benchmarks/target/peers}
-     * @param size what is measured
-     * @return the rig
-     */
-    public static JobsBenchmark of(final Path home, final JobsSize size) {
-        final Libraries libraries =
-                Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
-        return new JobsBenchmark(
-                size,
-                PeerSystems.ofJobs(Programs.ofCheckout(home), libraries),
-                libraries,
-                List.of(home.resolve("fencegate").toAbsolutePath().toString()));
-    }
-
-    /**
-     * Measures.
-     *
-     * @param run where and for whom
-     * @return the rows
-     * @throws Exception if the run is interrupted
-     */
+    @Override
     public List<Measure> run(final Run run) throws Exception {
         final List<Measure> rows = new ArrayList<>();
         for (final Job job : Job.ALL) {
@@ -71,7 +43,7 @@ public final class JobsBenchmark {
                 rows.addAll(compare(run, job));
             }
         }
-        final OverheadJobs overhead = new OverheadJobs(run, size, launcher);
+        final OverheadJobs overhead = new OverheadJobs(run, size, installation);
         for (final String name : OverheadJobs.NAMES) {
             if (size.jobs().contains(name)) {
                 for (final String profile : size.profiles()) {
@@ -122,7 +94,7 @@ public final class JobsBenchmark {
         }
         final List<PeerSystem> installed = new ArrayList<>();
         for (final PeerSystem system : chosen) {
-            final String missing = system.missing(libraries);
+            final String missing = system.missing(installation);
             if (missing == null) {
                 installed.add(system);
             } else {
@@ -136,24 +108,22 @@ public final class JobsBenchmark {
         if (job.variant() != Job.Variant.ONE_CORE) {
             return null;
         }
-        if (!profile.equals(DEFAULT_PROFILE)) {
+        if (!profile.equals(Testbed.DEFAULT_PROFILE)) {
             return "this profile needs two cores";
         }
-        return JobProcesses.taskset() == null ? "no taskset found" : null;
+        return Testbed.taskset() == null ? "no taskset found" : null;
     }
 
     private static List<Measure> attempt(final Run run, final String what, final Callable<List<Measure>> rows)
             throws Exception {
         if (run.isStopped()) {
-            return List.of(Measure.skipped("", what, Goal.reported(), "stopped before it began"));
+            return List.of(Measure.skipped("", what, Goal.reported(), Run.NOT_STARTED));
         }
         run.reportProgress(what);
         try {
             return rows.call();
-        } catch (final WrongResponseException wrong) {
-            return List.of(Measure.failed("", what, Goal.reported(), wrong.getMessage()));
-        } catch (final IOException | RuntimeException broken) {
-            return List.of(Measure.failed("", what, Goal.reported(), "broke: " + broken));
+        } catch (final IOException | RuntimeException failure) {
+            return List.of(Measure.failed("", what, Goal.reported(), Run.reasonOf(failure)));
         }
     }
 
@@ -187,14 +157,15 @@ public final class JobsBenchmark {
             final List<Transport> transports,
             final List<PeerSystem> peers)
             throws Exception {
-        try (JobProcesses processes = new JobProcesses(run.scratch(), job.variant() == Job.Variant.ONE_CORE)) {
-            final FencegateServer server = processes.startServer(launcher, profile, job.durability());
+        try (Testbed testbed = new Testbed(installation, run, job.variant() == Job.Variant.ONE_CORE)) {
+            final FencegateServer server =
+                    testbed.startServer(profile, job.durability().isSynced());
             final List<MeasuredSystem> subjects = new ArrayList<>();
             for (final Transport transport : transports) {
-                subjects.add(processes.startClients(transport, job.load().processes()));
+                subjects.add(JobRun.startClients(testbed, server, transport, job.load().processes()));
             }
             for (final PeerSystem peer : peers) {
-                subjects.add(processes.startPeer(peer, libraries.classPathOf(peer.name()), job));
+                subjects.add(peer.start(testbed, job.durability(), job.load().processes()));
             }
             return new JobRun(run, size, job, server, subjects).measure();
         }

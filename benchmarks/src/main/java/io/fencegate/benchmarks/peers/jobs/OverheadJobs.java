@@ -3,13 +3,14 @@ package io.fencegate.benchmarks.peers.jobs;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.peers.DurabilityClass;
 import io.fencegate.benchmarks.peers.client.LoadProcess;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Installation;
+import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The jobs that have an absolute goal and no peer: connecting, calling the CLI, and doing nothing. One thread.
- *
- * @param run of the rig
- * @param size how much is measured
- * @param launcher the command that stands for {@code fencegate}
- */
-record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
+/** The jobs that have an absolute goal and no peer: connecting, calling the CLI, and doing nothing. One thread. */
+record OverheadJobs(Run run, JobsSize size, Installation installation) {
     static final List<String> NAMES = List.of("connect", "cli", "idle");
 
     private static final Goal CONNECT_MS = Goal.atMost(100);
@@ -42,25 +37,26 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
 
     /** Returns the rows of one job. */
     List<Measure> measure(final String name, final String profile) throws Exception {
-        if (name.equals("idle") && !profile.equals(JobsBenchmark.DEFAULT_PROFILE)) {
+        if (name.equals("idle") && !profile.equals(Testbed.DEFAULT_PROFILE)) {
             return List.of(Measure.skipped("", "idle; " + profile, Goal.reported(), "this profile spins"));
         }
-        try (JobProcesses processes = new JobProcesses(run.scratch(), false)) {
-            final FencegateServer server = processes.startServer(launcher, profile, DurabilityClass.PAGE_CACHE);
+        try (Testbed testbed = new Testbed(installation, run)) {
+            final FencegateServer server = testbed.startServer(profile, false);
             return switch (name) {
-                case "connect" -> connect(processes, profile);
+                case "connect" -> connect(testbed, server, profile);
                 case "cli" -> cli(server, profile);
-                case "idle" -> List.of(idle(processes, server, profile));
+                case "idle" -> List.of(idle(testbed, server, profile));
                 default -> throw new IllegalArgumentException("no such job: " + name);
             };
         }
     }
 
-    private List<Measure> connect(final JobProcesses processes, final String profile) throws IOException {
+    private List<Measure> connect(final Testbed testbed, final FencegateServer server, final String profile)
+            throws IOException {
         final List<Measure> rows = new ArrayList<>();
         final int rounds = size.blocks().rounds();
         for (final Transport transport : size.transports()) {
-            final LoadProcess load = processes.startClients(transport, 1).load();
+            final LoadProcess load = JobRun.startClients(testbed, server, transport, 1).load();
             final List<Double> millis = new ArrayList<>();
             for (int round = -rounds; round < rounds && !run.isStopped(); round++) {
                 final long elapsedNs = firstWrite(load);
@@ -82,7 +78,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
 
     /** The launcher creates its archive in the background, in a directory whose name ends in {@code .draft}. */
     private static void awaitClassData() throws InterruptedException {
-        final Path cache = Path.of(System.getProperty("fencegate.home", ""), "gateway/app/target/class-data");
+        final Path cache = Installation.home().resolve("gateway/app/target/class-data");
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLI_TIMEOUT_S);
         while (Files.isDirectory(cache)
                 && cache.toFile().list((parent, name) -> name.endsWith(".draft")).length > 0
@@ -93,7 +89,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
 
     private List<Measure> cli(final FencegateServer server, final String profile)
             throws IOException, InterruptedException {
-        final Path directory = server.endpointsFile().getParent();
+        final Path directory = server.directory();
         // The first calls are not counted, because the launcher may have to create its class data archive.
         cliCycle(directory, "first", new LinkedHashMap<>());
         awaitClassData();
@@ -122,7 +118,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
     private String call(
             final Path directory, final Map<String, List<Double>> millis, final String input, final String... words)
             throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>(launcher);
+        final List<String> command = new ArrayList<>(installation.launcher());
         command.addAll(List.of(words));
         command.add("--dir=" + directory);
         final Path output = directory.resolveSibling("cli.out");
@@ -156,7 +152,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
         return millis.size() == size.blocks().rounds() ? row : row.partial("stopped after calls=" + millis.size());
     }
 
-    private Measure idle(final JobProcesses processes, final FencegateServer server, final String profile)
+    private Measure idle(final Testbed testbed, final FencegateServer server, final String profile)
             throws IOException, InterruptedException {
         final String what = "idle: CPU use of up after " + size.warmUpMax().toSeconds() + " s; " + profile;
         sleep(size.warmUpMax().toNanos());
@@ -168,7 +164,7 @@ record OverheadJobs(Run run, JobsSize size, List<String> launcher) {
             return Measure.skipped("", what, IDLE_PERCENT, "stopped before the time was up");
         }
         // A server that hangs would be idle too.
-        firstWrite(processes.startClients(Transport.IPC, 1).load());
+        firstWrite(JobRun.startClients(testbed, server, Transport.IPC, 1).load());
         return Measure.value("", what, IDLE_PERCENT, new Figure("CPU", Spread.of(percent), "% of a core"));
     }
 

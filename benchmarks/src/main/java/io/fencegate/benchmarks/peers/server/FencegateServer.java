@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.peers.server;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.benchmarks.local.FreeEndpoints;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.tuning.Profile;
@@ -72,7 +73,7 @@ public final class FencegateServer implements AutoCloseable {
         final String jvmFlags = System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "") + " " + jvmFlag;
         final List<String> command = new ArrayList<>(List.of("env", "FENCEGATE_JVM_ARGS=" + jvmFlags));
         command.addAll(launcher);
-        command.addAll(List.of("proxy", "--dir=" + endpointsFile.getParent(), "--set=proxy.listen=127.0.0.1:" + port));
+        command.addAll(List.of("proxy", "--dir=" + directory(), "--set=proxy.listen=127.0.0.1:" + port));
         return ServerProcess.start(command, directory, port, "TERM", ServerProcess::hasPrintedReady);
     }
 
@@ -86,21 +87,27 @@ public final class FencegateServer implements AutoCloseable {
         return "aeron:udp?endpoint=" + udp.get(0) + "|control=" + udp.get(1);
     }
 
-    /** {@return the same as the {@code gateway} parameter of a connection string} */
-    public String udpAddress() {
-        return udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
+    /** Returns the connection string of an IPC client that finds the server through its data directory. */
+    public String localUrl() {
+        return ConnectionString.LOCAL + URL_TIMEOUTS + "&dir=" + encode(directory().toString());
     }
 
-    /** {@return the connection string of a client that uses the server's media driver, and IPC to the gateway} */
-    public String ipcUrl() {
-        final String directory = URLEncoder.encode(endpointsFile.getParent().toString(), StandardCharsets.UTF_8);
-        return ConnectionString.LOCAL + URL_TIMEOUTS + "&dir=" + directory.replace("+", "%20");
+    /** Returns a connection string with the addresses. An IPC client uses the server's media driver. */
+    public String url(final Transport transport) {
+        final LocalEndpoints endpoints = LocalEndpoints.read(directory());
+        final String gateway = transport == Transport.IPC
+                ? "ipc&aeron-dir=" + encode(endpoints.aeronDirectory())
+                : udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
+        return "fencegate://" + endpoints.sequencer().replaceFirst("^0=", "") + URL_TIMEOUTS + "&gateway=" + gateway;
     }
 
-    /** {@return the connection string of a client that has its own media driver, and uses only UDP} */
-    public String udpUrl() {
-        final String sequencer = LocalEndpoints.read(endpointsFile.getParent()).sequencer();
-        return "fencegate://" + sequencer.replace("0=", "") + URL_TIMEOUTS + "&gateway=" + udpAddress();
+    private static String encode(final String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the server's data directory. */
+    public Path directory() {
+        return endpointsFile.getParent();
     }
 
     /** {@return whether the event loop spins on a core of its own} */

@@ -9,11 +9,6 @@ public final class RedisServer implements PeerServer {
     private final String program;
     private final Programs programs;
 
-    /** A server. @param programs where it is looked for */
-    public RedisServer(final Programs programs) {
-        this(programs, "redis-server");
-    }
-
     /** A server that takes Redis's options. @param programs where it is looked for @param program its name */
     public RedisServer(final Programs programs, final String program) {
         this.programs = programs;

@@ -27,21 +27,6 @@ public final class StepsBenchmark implements Benchmark {
     private static final String STOPPED = "stopped before it was measured";
 
     @Override
-    public String name() {
-        return "steps";
-    }
-
-    @Override
-    public String description() {
-        return "time and allocation of each step of a write";
-    }
-
-    @Override
-    public List<String> goals() {
-        return List.of();
-    }
-
-    @Override
     public List<Measure> run(final Run run) throws Exception {
         final List<Step> steps = run.effort() == Effort.SMOKE ? Step.all().subList(0, SMOKE_STEPS) : Step.all();
         try (Scratch scratch = run.scratch()) {

@@ -93,16 +93,6 @@ final class ScriptedSystem implements SystemUnderTest, NanoClock, IdleStrategy {
     }
 
     @Override
-    public void resume() {
-        // Always awake.
-    }
-
-    @Override
-    public void pause() {
-        // Always awake.
-    }
-
-    @Override
     public void close() {
         // Holds nothing.
     }

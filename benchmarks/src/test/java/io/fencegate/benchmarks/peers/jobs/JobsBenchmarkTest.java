@@ -9,7 +9,6 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.DurabilityClass;
 import io.fencegate.benchmarks.peers.PeerSystem;
-import io.fencegate.benchmarks.peers.PeerSystems;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.WarmUp;
 import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
@@ -24,6 +23,7 @@ import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,12 +46,8 @@ class JobsBenchmarkTest {
 
     @Test
     void aJobWithoutAnInstalledPeerIsSkipped() throws Exception {
-        final Libraries none = peer -> null;
-        final List<Measure> rows = rows(new JobsBenchmark(
-                size(List.of("valkey"), "cycle", "contended-synced"),
-                PeerSystems.ofJobs(new Programs(List.of(directory)), none),
-                none,
-                List.of()));
+        final Installation none = new Installation(List.of(), new Programs(List.of(directory)), peer -> null);
+        final List<Measure> rows = rows(new JobsBenchmark(none, size(List.of("valkey"), "cycle", "contended-synced")));
         rows.forEach(row -> assertEquals(Outcome.SKIPPED, row.outcome()));
         assertEquals(
                 List.of(
@@ -119,10 +115,9 @@ class JobsBenchmarkTest {
                 "a lock",
                 true);
         final List<Measure> rows = rows(new JobsBenchmark(
+                new Installation(Programs.ownJava(Fencegate.class), Programs.ofMachine(), own),
                 size(List.of("redis"), "cycle", "async", "threads", "connect", "cli", "idle"),
-                List.of(fake),
-                own,
-                Programs.ownJava(Fencegate.class)));
+                List.of(fake)));
         assertEquals(4 + 2 + 1 + 2 + 4 + 1, rows.size(), rows::toString);
         for (final Measure row : rows) {
             assertTrue(List.of(Outcome.MET, Outcome.NOT_MET).contains(row.outcome()), row::toString);

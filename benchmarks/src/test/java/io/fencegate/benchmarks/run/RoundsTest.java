@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@link Alternation}: who is measured when. */
-class AlternationTest {
+/** {@link Rounds}: who is measured when. */
+class RoundsTest {
     private final List<String> order = new ArrayList<>();
     private boolean isStopped;
 
     @Test
     void whoBeginsChangesFromBlockToBlockAndWarmupsDoNotCount() throws Exception {
-        final Paired<Integer> pairs = new Alternation(1, 3, () -> false).run(() -> note("s"), () -> note("f"));
+        final Paired<Integer> pairs = new Rounds(1, 3, () -> false).compare(() -> note("s"), () -> note("f"));
         assertEquals(List.of("s", "f", "f", "s", "s", "f", "f", "s"), order);
         // The numbers are the places in that order: 0 and 1 were the warm-up.
         assertEquals(List.of(3, 4, 7), pairs.subjects());
@@ -27,7 +27,7 @@ class AlternationTest {
 
     @Test
     void endsWithWholePairsWhenItIsStopped() throws Exception {
-        final Paired<Integer> pairs = new Alternation(0, 5, () -> isStopped).run(() -> note("s"), () -> {
+        final Paired<Integer> pairs = new Rounds(0, 5, () -> isStopped).compare(() -> note("s"), () -> {
             isStopped = order.size() == 4;
             return note("f");
         });
@@ -43,9 +43,17 @@ class AlternationTest {
                 wrong,
                 assertThrows(
                         WrongResponseException.class,
-                        () -> new Alternation(0, 2, () -> false).run(() -> note("s"), () -> {
+                        () -> new Rounds(0, 2, () -> false).compare(() -> note("s"), () -> {
                             throw wrong;
                         })));
+    }
+
+    @Test
+    void eachOfSeveralSystemsBeginsARoundInTurn() throws Exception {
+        final List<List<Integer>> blocks = new Rounds(0, 3, () -> false).run(List.of("a", "b", "c"), this::note);
+
+        assertEquals(List.of("a", "b", "c", "b", "c", "a", "c", "a", "b"), order);
+        assertEquals(List.of(List.of(0, 5, 7), List.of(1, 3, 8), List.of(2, 4, 6)), blocks);
     }
 
     private int note(final String name) {
