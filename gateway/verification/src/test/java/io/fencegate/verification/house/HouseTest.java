@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The classes of all modules obey the rules of the house, and each rule notices a class that breaks it on purpose. */
 class HouseTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.fencegate");
 
