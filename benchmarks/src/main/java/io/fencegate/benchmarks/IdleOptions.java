@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How threads wait: an option of every command that measures. */
+/** The option that chooses how threads wait. */
 final class IdleOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;

@@ -4,28 +4,25 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Signals;
 
 /**
- * Ctrl-C: the first ends the run after the block under way, so that what was measured is shown; the second ends the
- * process, whose shutdown hooks delete what rigs have made.
- *
- * <p>Signals come on threads of the JVM; the run asks on its own.
+ * Handles Ctrl-C. The first ends the run after the current block, so that the results so far are printed. The second
+ * ends the process, whose shutdown hooks delete the benchmarks' files. Thread-safe.
  */
 final class Interruption {
     static final int EXIT_CODE = 130;
 
     private volatile boolean isStopped;
 
-    /** Answers signals from now on. */
+    /** Handles SIGINT and SIGTERM from now on. */
     void watch(final Terminal terminal) {
         Signals.handle("INT", () -> onSignal(terminal));
         Signals.handle("TERM", () -> onSignal(terminal));
     }
 
-    /** Whether the user has had enough. */
     boolean isStopped() {
         return isStopped;
     }
 
-    /** The run ends after the block under way. */
+    /** Ends the run after the current block. */
     void stop() {
         isStopped = true;
     }

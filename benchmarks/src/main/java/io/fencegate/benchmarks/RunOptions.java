@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What every command that measures is told: where its files lie, what it keeps, how it shows its rows. */
+/** The options of every command that measures: its working directory, and how results are printed and saved. */
 final class RunOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -72,7 +72,7 @@ final class RunOptions {
         }
     }
 
-    /** What wrong usage ends with. */
+    /** Returns the exception for invalid usage. */
     ParameterException wrong(final String sentence) {
         return new ParameterException(spec.commandLine(), sentence);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** {@code bench} with rigs that measure nothing: what it makes of their rows. */
+/** {@code bench} with benchmarks that measure nothing: what it makes of their rows. */
 class BenchCommandTest {
     private static final Measure SLOW =
             Measure.value("P1", "slow", Goal.atMost(1), new Figure("ratio", new Spread(2, 2, 2), ""));

@@ -16,12 +16,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How many writes a gateway process takes that never gives memory back: whatever it allocates for a write, for a turn of
- * its threads or for a second of its life stays in a heap of 128 MiB.
+ * P6: the writes that a gateway process accepts with a heap of 128 MiB and no garbage collection. Whatever it allocates
+ * for a write, a duty cycle or a timer stays in that heap. The media driver and the client run in other processes, so
+ * their allocation does not count.
  *
- * <p>The gateway is the shipped role in a process of its own, and so is its media driver; one client thread in this process
- * has one writer, keeps as many writes under way as a gateway lets a session have, and checks every answer. The last write
- * is read back. Nothing is timed. Neither the driver's allocation nor the client's is in it.
+ * <p>One writer pipelines, checks every response and reads the last write back. Nothing is timed.
  */
 public final class EpsilonBenchmark implements Benchmark {
     private static final int MESSAGE_LENGTH = 64;
@@ -32,12 +31,11 @@ public final class EpsilonBenchmark implements Benchmark {
     private final DiskSpace diskSpace;
     private final long wanted;
 
-    /** On the real disk, as many writes as the effort says. */
     public EpsilonBenchmark() {
         this(DiskSpace.ofSystem(), 0);
     }
 
-    /** On some disk, so many writes; 0: as the effort says. */
+    /** With 0 writes wanted, the effort decides. */
     EpsilonBenchmark(final DiskSpace diskSpace, final long wanted) {
         this.diskSpace = diskSpace;
         this.wanted = wanted;
@@ -90,7 +88,7 @@ public final class EpsilonBenchmark implements Benchmark {
         return EpsilonGateway.isOutOfMemory(words) ? EpsilonResult.Kind.OUT_OF_MEMORY : EpsilonResult.Kind.DIED;
     }
 
-    /** Writes until so many are acknowledged; false if the gateway died or the user had enough before. */
+    /** Writes until so many are acknowledged. Returns false if the gateway died or the run was stopped first. */
     private static boolean pump(
             final Run run,
             final EpsilonGateway gateway,

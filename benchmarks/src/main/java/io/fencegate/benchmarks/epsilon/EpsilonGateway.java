@@ -12,11 +12,8 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * The shipped role {@code gateway} in a JVM that never collects, and the shipped role {@code driver} beside it in a process
- * of its own, with the settings that both have if nobody says otherwise. The gateway's JVM has this one's flags but for
- * those of its memory and collector. Both end with this process.
- *
- * <p>One thread.
+ * A gateway process that never collects garbage, and a media driver process, with default settings. The gateway has
+ * this JVM's flags, except for those of memory and collector. Both end with this process. One thread.
  */
 final class EpsilonGateway implements AutoCloseable {
     /** Heap of the gateway, in MiB. */
@@ -75,17 +72,15 @@ final class EpsilonGateway implements AutoCloseable {
         return gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
     }
 
-    /** What the gateway's JVM tells of its heap. */
     HeapLog heap() {
         return heap;
     }
 
-    /** Whether the gateway runs. */
     boolean isAlive() {
         return gateway.process().isAlive();
     }
 
-    /** What a gateway that has ended said at last, with its exit code. */
+    /** Returns the last output and the exit code of a gateway that has ended. */
     String lastOutput() {
         final StringBuilder words = new StringBuilder();
         try {

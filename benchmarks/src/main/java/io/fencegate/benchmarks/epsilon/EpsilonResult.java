@@ -10,14 +10,14 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * How the writes to a gateway came to an end, and what that says. Immutable.
+ * How the writes to a gateway without garbage collection ended. Immutable.
  *
- * @param kind why no more were written
- * @param wanted writes that were to be tried
- * @param acknowledged writes that were acknowledged, each answer checked
- * @param heapAtFirst heap in use when a tenth of the writes were acknowledged; nothing if it was not told
- * @param heapAtEnd heap in use at the end; nothing if it was not told
- * @param words what a gateway that died said at last
+ * @param kind why they ended
+ * @param wanted the writes to attempt
+ * @param acknowledged the writes with a checked response
+ * @param heapAtFirst the heap in use after a tenth of the writes, if it was logged
+ * @param heapAtEnd the heap in use at the end, if it was logged
+ * @param words the last output of a gateway that died
  */
 record EpsilonResult(Kind kind, long wanted, long acknowledged, OptionalLong heapAtFirst, OptionalLong heapAtEnd, String words) {
     /** Writes that a gateway must take. */
@@ -35,7 +35,7 @@ record EpsilonResult(Kind kind, long wanted, long acknowledged, OptionalLong hea
     enum Kind {
         /** All that were wanted are acknowledged. */
         REACHED,
-        /** The user had enough. */
+        /** The user stopped the run. */
         STOPPED,
         /** The gateway's heap was full. */
         OUT_OF_MEMORY,
@@ -43,7 +43,7 @@ record EpsilonResult(Kind kind, long wanted, long acknowledged, OptionalLong hea
         DIED
     }
 
-    /** No room on the disk, so that nothing was started. */
+    /** Returns the row of a run that did not start for lack of disk space. */
     static Measure refused(final String reason) {
         return Measure.failed(ID, WHAT, Goal.atLeast(GOAL), reason);
     }

@@ -9,10 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a JVM without a collector writes about its heap: a line whenever another part of it is taken, as fine as it was
- * told, and one at its end. Nothing is asked of the process, for an answer would take of its heap too.
- *
- * <p>Any thread.
+ * The log in which a JVM without a collector reports its heap use, as it grows and at the end. The process is not
+ * queried, because responding would use its heap too.
  */
 final class HeapLog {
     private static final Pattern USED = Pattern.compile("(\\d+)([KMG]) \\([0-9.]+%\\) used");
@@ -23,7 +21,7 @@ final class HeapLog {
         this.file = file;
     }
 
-    /** The flag that has it written. */
+    /** Returns the JVM flag that writes it. */
     String flag() {
         return "-Xlog:gc:file=" + file;
     }
@@ -33,7 +31,7 @@ final class HeapLog {
         return Files.exists(file) ? used(Files.readAllLines(file)) : OptionalLong.empty();
     }
 
-    /** Heap in use by the last of some lines that tells, in bytes. */
+    /** Returns the bytes in use according to the last line that reports them. */
     static OptionalLong used(final List<String> lines) {
         for (int i = lines.size() - 1; i >= 0; i--) {
             final Matcher matcher = USED.matcher(lines.get(i));

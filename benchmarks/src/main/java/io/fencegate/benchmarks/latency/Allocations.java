@@ -11,11 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/**
- * Counts what two threads allocate: the calling one, and another. The JVM counts exactly; asking allocates nothing.
- *
- * <p>One thread.
- */
+/** Counts the bytes that the calling thread and one other allocate. The counts are exact, and allocate nothing. */
 final class Allocations {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final long otherId;
@@ -48,8 +44,8 @@ final class Allocations {
     }
 
     /**
-     * A row of P5. It is judged by all the bytes of all the blocks, not by a median, which would forgive whatever happens
-     * in less than half of them.
+     * Returns a row of P5. The goal applies to all bytes of all blocks, because a median would hide what happens in
+     * fewer than half of them.
      */
     static <T> Measure row(
             final String what, final Paired<T> pairs, final ToLongFunction<T> bytes, final ToLongFunction<T> messages) {

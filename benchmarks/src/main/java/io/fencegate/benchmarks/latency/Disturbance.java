@@ -18,10 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Does something to a journal, again and again, on a thread of its own, while its gateway is measured. What it did is
- * counted: a disturbance that did nothing would leave a flattering figure.
- *
- * <p>Started and ended by the rig's thread.
+ * Background work on a journal, repeated on its own thread while the gateway is measured. The work is counted, because
+ * a disturbance that did nothing would give a flattering figure.
  */
 final class Disturbance {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -39,7 +37,7 @@ final class Disturbance {
         this.work = work;
     }
 
-    /** Syncs the journal's files, each one whole, with a millisecond between. @param journal its directory */
+    /** Syncs each of the journal's files, with a millisecond between two passes. */
     static Disturbance sync(final Path journal) {
         return new Disturbance(disturbance -> {
             final List<Path> files = files(journal);
@@ -53,7 +51,7 @@ final class Disturbance {
         });
     }
 
-    /** Replays the journal as an audit does, every checksum verified, from its begin. @param journal its directory */
+    /** Reads the journal from its start and verifies every checksum, as an audit does. */
     static Disturbance audit(final Path journal) {
         return new Disturbance(disturbance -> {
             long records = 0;
@@ -68,11 +66,7 @@ final class Disturbance {
         });
     }
 
-    /**
-     * Has the gateway itself replay what its first writer wrote to another client, from its first record.
-     *
-     * @param gateway that is measured
-     */
+    /** Has the gateway replay all records of its first writer to another client. */
     static Disturbance replay(final GatewayUnderTest gateway) {
         final ClientConfig client = gateway.client();
         final ReplayRange all = ReplayRange.of(gateway.resource());
@@ -90,7 +84,7 @@ final class Disturbance {
         });
     }
 
-    /** Writes a checkpoint whenever there is something new to tell. @param journal its directory */
+    /** Writes a checkpoint whenever the journal has grown. */
     static Disturbance checkpoint(final Path journal) {
         final long[] position = new long[1];
         return new Disturbance(disturbance -> {
@@ -101,12 +95,7 @@ final class Disturbance {
         });
     }
 
-    /**
-     * Sleeps while the gateway itself goes on in its next segments, and counts them once it is over: to look meanwhile would
-     * disturb more than they do.
-     *
-     * @param journal its directory
-     */
+    /** Counts the segments that the gateway began, but only at the end: looking earlier would disturb more. */
     static Disturbance segments(final Path journal) {
         final int[] files = {files(journal).size()};
         return new Disturbance(disturbance -> {
@@ -146,11 +135,7 @@ final class Disturbance {
         }
     }
 
-    /**
-     * Ends it.
-     *
-     * @return how much it did: files synced, records read, segments begun, or checkpoints written
-     */
+    /** Ends it, and returns the number of files synced, records read, segments begun or checkpoints written. */
     long end() throws InterruptedException {
         isOver = true;
         thread.join(JOIN_MS);
@@ -161,7 +146,7 @@ final class Disturbance {
         return done;
     }
 
-    /** One turn of it. */
+    /** One repetition. */
     private interface Work {
         long once(Disturbance disturbance) throws IOException;
     }

@@ -23,25 +23,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Writes at a stated rate over IPC, latency from the time at which each should have been sent, while something else happens
- * to the journal, against the same without, in turns. One writer, durability {@code process}. Goal: P12, which is reported
- * and not judged.
+ * P12: the open-loop latency of one IPC writer with {@code process} durability while something else happens to the
+ * journal, in turns with the same load alone. It is reported, and has no goal.
  *
  * <ul>
- *   <li>Another thread syncs the journal, or reads it for an audit, or writes checkpoints, or the gateway replays it to
- *       another client; and the same gateway is left alone in every other block.
- *   <li>The journal goes on in its next segment, of the length that it has unless told otherwise, about once in a block of
- *       messages of 1 KiB, while that of another gateway outlasts the run. Then the same with the shortest segments that
- *       there are, which last 50 ms at the full rate.
+ *   <li>Another thread syncs, audits or checkpoints the journal, or the gateway replays it to another client. The
+ *       baseline is the same gateway without that.
+ *   <li>The journal changes its segment about once in a block of 1 KiB messages, and then with the shortest segments
+ *       every 50 ms. The baseline is another gateway, whose segment outlasts the run.
  * </ul>
  *
- * <p>The disturbing thread wants a core too. Where there are fewer than three, client and line yield instead of spinning,
- * in all blocks alike, so that the figures show what the disturbance does to the journal and the disk, and not only that
- * one core is missing; some of that remains. Where the host took cores away from a virtual machine, the pairs of blocks that
- * it left whole are told beside all of them. A block holds few messages above p99.99: at this rate and length one to
- * four. What was disturbed is counted; a disturbance that did nothing fails the rig.
+ * <p>The disturbing thread needs a core too. With fewer than three, client and event loop yield in all blocks, so that
+ * the figures mostly show the effect on journal and disk. If the hypervisor took cores away, further rows have only the
+ * pairs of blocks that it left alone. A block has only one to four messages above p99.99. A disturbance that did
+ * nothing fails the benchmark.
  *
- * <p>Left out: an audit by another process, whose reads are the same; a change of generation, which only a start makes.
+ * <p>Not measured: an audit by another process, whose reads are the same, and a change of generation.
  */
 public final class DisturbedBenchmark implements Benchmark {
     private static final String ID = "P12";
@@ -50,7 +47,7 @@ public final class DisturbedBenchmark implements Benchmark {
     /** Threads that sleep do not hold the rate: then an eighth as many messages leave, each eight times as long. */
     private static final int FEWER_ASLEEP = 8;
 
-    /** A block from which more was stolen tells more of the host than of the journal. */
+    /** A block from which more was stolen shows the host rather than the journal. */
     private static final long STOLEN_MAX_MS = 10;
 
     private static final int CORES_WANTED = 3;
@@ -58,12 +55,12 @@ public final class DisturbedBenchmark implements Benchmark {
     private static final long SHORT_SEGMENT_LENGTH = 1 << 20;
     private static final long ENDLESS_SEGMENT_LENGTH = 1 << 30;
 
-    /** So many long ones fill a segment of the shortest kind and more, and one of 64 MiB. */
+    /** Long messages that more than fill the shortest segment, and one of 64 MiB. */
     private static final long MESSAGES_MIN = 2_000;
 
     private static final long MESSAGES_OF_SEGMENT = 70_000;
 
-    /** So many with as many messages do not fill the segment that is not to change. */
+    /** So few that the baseline's segment does not fill. */
     private static final int SEGMENTS_BLOCKS = 8;
 
     private static final int SEGMENTS_WARM_UP_BLOCKS = 4;
@@ -71,22 +68,17 @@ public final class DisturbedBenchmark implements Benchmark {
     private static final double[] PERCENTILES = {99.9, 99.99};
     private static final Names NAMES = new Names("disturbed", "undisturbed");
 
-    /**
-     * What a block saw.
-     *
-     * @param result latencies
-     * @param stolenMs by the host, of all cores together, in milliseconds
-     */
+    /** The latencies of a block, and the milliseconds that the hypervisor took from all cores meanwhile. */
     private record Block(LoopResult result, long stolenMs) {}
 
     /**
-     * What happens to a journal.
+     * A kind of disturbance.
      *
-     * @param name in files
-     * @param words behind "while"
-     * @param counted what is counted of it
+     * @param name in file names
+     * @param words in the row's title, after "while"
+     * @param counted the name of its count
      * @param messageLength in bytes
-     * @param messagesMin in a block: fewer might not meet it
+     * @param messagesMin in a block; fewer might not meet the disturbance
      */
     private record Case(String name, String words, String counted, int messageLength, long messagesMin) {
         private static final Case SYNC =
@@ -129,7 +121,7 @@ public final class DisturbedBenchmark implements Benchmark {
         return rows;
     }
 
-    /** Two gateways with a media driver each: on one they would hear each other's clients. */
+    /** Two gateways with a media driver each: on one they would receive from each other's clients. */
     private static List<Measure> acrossSegments(
             final Run run, final Idling idling, final Case changes, final long segmentLength) throws Exception {
         final List<Measure> rows = new ArrayList<>();
@@ -241,7 +233,7 @@ public final class DisturbedBenchmark implements Benchmark {
         return block.result().histogram().getValueAtPercentile(percentile);
     }
 
-    /** The first changes of segment are new to the compiler as well, and it wants a core. */
+    /** The first segment changes run new code, and the JIT compiler then needs a core. */
     private static int warmUpBlocks(final Run run, final Case disturbed) {
         if (run.effort() == Effort.SMOKE) {
             return 0;

@@ -5,34 +5,34 @@ import io.fencegate.storage.durability.Durability;
 import java.util.Locale;
 
 /**
- * How a gateway is asked. Immutable.
+ * A load on a gateway. Immutable.
  *
  * @param transport of the messages
- * @param messageLength bytes of a message
- * @param writers each with a session and a resource of its own
- * @param durability that an answer waits for
+ * @param messageLength in bytes
+ * @param writers each with its own session and resource
+ * @param durability that a response waits for
  */
 public record Load(Transport transport, int messageLength, int writers, Durability durability) {
     /** Rate of a closed loop. */
     public static final long CLOSED = 0;
 
-    /** In a few words. @return for progress, and for a row of what was not measured */
+    /** Describes it in a few words. */
     public String what() {
         return "write round trip, " + transport.name() + ", " + messageLength + " B, writers=" + writers
                 + ", durability=" + level();
     }
 
-    /** In a few words. @param rate messages a second, or {@link #CLOSED} @return for a row */
+    /** Describes it at a rate in messages per second, or at {@link #CLOSED}. */
     String what(final long rate) {
         return what() + ", " + (rate == CLOSED ? "closed loop" : "open loop at " + rate + "/s");
     }
 
-    /** The chart that shows all writers and rates of a load. @return lower case, digits, dashes */
+    /** Returns the name of the chart that shows all writer counts and rates. */
     String chart() {
         return "latency-" + transport + "-" + level() + "-" + messageLength + "b";
     }
 
-    /** The line in that chart. @param rate of the run @return lower case, digits, dashes */
+    /** Returns the name of its line in that chart. */
     String line(final long rate) {
         return writers + "w-" + (rate == CLOSED ? "closed" : rate);
     }

@@ -20,12 +20,11 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
 /**
- * One gateway under one load, closed loop or at stated rates, beside nothing: the latencies themselves. For each rate the
- * warm-up is discarded, and every answer of it is checked all the same.
+ * Measures the latencies of one gateway under one load, without a baseline. Each rate has a warm-up, whose responses
+ * are checked but not counted.
  *
- * <p>Each writer is a client of its own, with a session and a resource; one thread, the calling one, sends for all and
- * hears all. With many writers it is busy with them in turn, and what it does for one delays the others: that is a part
- * of these figures. A rate is that of all writers together.
+ * <p>Each writer is a client with its own session and resource. The calling thread drives them all, so its work for one
+ * delays the others, and that is part of the figures. A rate is the total of all writers.
  */
 public final class LoadRun {
     /** More writers than these have term buffers that take memory only as they are written to. */
@@ -35,26 +34,14 @@ public final class LoadRun {
     private final long warmupNs;
     private final long durationNs;
 
-    /**
-     * Runs of some length.
-     *
-     * @param run where, and for whom
-     * @param warmupNs that is discarded, before each rate
-     * @param durationNs that counts, of each rate
-     */
+    /** Creates one that warms up, and then measures, for these times at each rate. */
     public LoadRun(final Run run, final long warmupNs, final long durationNs) {
         this.run = run;
         this.warmupNs = warmupNs;
         this.durationNs = durationNs;
     }
 
-    /**
-     * Measures. What breaks is a failed row of its own.
-     *
-     * @param load of the gateway
-     * @param rates messages a second, or {@link Load#CLOSED}
-     * @return a row for each rate
-     */
+    /** Returns a row for each rate, which may be {@link Load#CLOSED}. A failure gives failed rows. */
     public List<Measure> measure(final Load load, final List<Long> rates) {
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
@@ -103,15 +90,7 @@ public final class LoadRun {
         return row.withNote("idle=" + run.idling() + ", one thread is the client of all writers");
     }
 
-    /**
-     * What is said of a result. A rate that was missed leaves no figure that could be taken for one at that rate.
-     *
-     * @param load of the gateway
-     * @param rate that was stated, or {@link Load#CLOSED}
-     * @param result of the loop
-     * @param isStopped whether the user has had enough
-     * @return the row
-     */
+    /** Returns the row of a result. If the stated rate was missed, its figures appear only in a note. */
     static Measure evaluate(final Load load, final long rate, final LoopResult result, final boolean isStopped) {
         final List<Figure> figures = figures(result);
         final String what = load.what(rate);

@@ -26,22 +26,16 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * The round trip of a write of 64 bytes (send, check, journal, answer) beside its floor ({@link EchoBaseline}), closed loop,
- * one writer, durability {@code process}, over one transport. Goals: P1 over IPC, P2 over UDP; over IPC the bytes
- * allocated by each write too, P5.
+ * P1, P2 and P5: the closed-loop round trip of one writer's 64-byte write with {@code process} durability, against
+ * {@link EchoBaseline}. Over IPC it also counts allocation.
  *
- * <p>Two threads work in each block: the client's, which is the rig's own, and the other one of the subject whose block
- * it is; that of the other subject sleeps behind a gate. Who drives the media driver, {@link LatencyDriver} says. Both
- * subjects stand on the same driver, idle in the same way, check their answers, and journal to the same directory.
+ * <p>Two threads work in a block: the client and the server of the measured system. The other system's server sleeps
+ * behind a gate. Both use the same {@link LatencyDriver}, idle strategy and directory, and check their responses. In
+ * both, a new journal page is paid for by the message that needs it.
  *
- * <p>Allocation is counted by the JVM, on exactly these two threads, in the blocks that count, between the awakening of
- * the subject and the last answer: so it includes whatever the loop itself would allocate, and excludes the housekeeping
- * of other threads. Warm-up goes on, in turns with the floor's, until a block of the gateway allocates nothing, but not
- * for ever: code that is not compiled yet makes garbage that it does not make later. Which blocks count is decided before
- * they are measured.
- *
- * <p>Left out: other lengths, rates and numbers of writers, synced writes, hand-overs to a driver on cores of its own, and
- * the network. New pages of a journal are paid for by the message that needs them, in both subjects.
+ * <p>Allocation is counted on exactly these two threads, from the wake-up to the last response of each counted block.
+ * It includes the loop's own, and excludes other threads. Interpreted code allocates more, so the warm-up lasts until a
+ * gateway block allocates nothing, up to a limit. Which blocks count is decided before they are measured.
  */
 public final class RoundTripBenchmark implements Benchmark {
     /** Bytes of a message. */
@@ -64,12 +58,12 @@ public final class RoundTripBenchmark implements Benchmark {
         this.p99RatioMax = p99RatioMax;
     }
 
-    /** Over shared memory. @return the rig of P1 and P5 */
+    /** Returns the benchmark of P1 and P5. */
     public static RoundTripBenchmark ipc() {
         return new RoundTripBenchmark(Transport.IPC, "P1", 1.15, 1.3);
     }
 
-    /** Over the loopback interface. @return the rig of P2 */
+    /** Returns the benchmark of P2. */
     public static RoundTripBenchmark udp() {
         return new RoundTripBenchmark(Transport.UDP, "P2", 1.10, 1.3);
     }
@@ -119,7 +113,7 @@ public final class RoundTripBenchmark implements Benchmark {
         return rows;
     }
 
-    /** Until a block of the gateway has allocated nothing: when the JVM's compilers are done, only they know. */
+    /** Runs until a block of the gateway allocates nothing, which shows that its code is compiled. */
     private void warmUp(
             final Run run,
             final ClosedLoop loop,
@@ -176,13 +170,6 @@ public final class RoundTripBenchmark implements Benchmark {
         return transport == Transport.IPC ? run.byEffort(2_000, 100_000, 250_000) : run.byEffort(2_000, 20_000, 40_000);
     }
 
-    /**
-     * One block.
-     *
-     * @param histogram of its round trips, in nanoseconds
-     * @param messages that it counted
-     * @param eventLoopBytes allocated meanwhile by the line's thread
-     * @param clientBytes allocated meanwhile by the client's thread
-     */
+    /** The round trips of a block in nanoseconds, their number, and the bytes that each thread allocated. */
     private record Block(Histogram histogram, long messages, long eventLoopBytes, long clientBytes) {}
 }

@@ -22,15 +22,13 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * The round trip of a write over IPC beside a thousand idle sessions, against the same write alone: two gateways with one
- * writer each, one of them with the sessions too, each on a media driver of its own and with a journal of its own, in
- * turns; a block ends after so many messages, or half a second. Closed loop, 64 bytes, durability {@code process}. Goal: P13.
+ * P13: the closed-loop round trip of a 64-byte IPC write beside 1,000 idle sessions, in turns with the same write
+ * alone. Each of the two gateways has its own media driver and journal. A full run also measures 4,000 sessions.
  *
- * <p>Each session is one of the client library's, was welcomed by the gateway, and is still there at the end: both sides
- * are asked. Its client is silent while blocks are measured, so its session is never late: the gateway's patience is
- * raised to an hour. The driver of the many has two thousand more streams to look after: that is a part of their cost,
- * and in the ratio. So that memory is bounded, term buffers take it only as they are written to, in both gateways, and
- * warm-up passes through those of the writer. A run for figures that are published does the same beside 4,000.
+ * <p>The sessions are the client library's, and both sides must confirm that they all still exist at the end. They are
+ * silent meanwhile, so the gateway's session timeouts are raised to an hour. The driver's work for their streams is
+ * part of the ratio. To bound memory, both gateways have sparse term buffers, and the warm-up passes through the
+ * writer's.
  */
 public final class SessionsBenchmark implements Benchmark {
     private static final int SESSIONS = 1_000;

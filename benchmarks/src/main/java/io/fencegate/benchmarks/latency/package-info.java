@@ -1,2 +1,2 @@
-/** Rigs that measure the round trip of a write: beside its floor, beside others, disturbed, and over a matrix of loads. */
+/** The round trip of a write: against its baseline, beside other work, and at stated rates. */
 package io.fencegate.benchmarks.latency;

@@ -9,23 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 
-/** Endpoints of the loopback interface for subjects that talk over UDP. Any thread. */
+/** Finds free UDP endpoints on the loopback interface. Thread-safe. */
 public final class FreeEndpoints {
     private FreeEndpoints() {}
 
-    /** Finds where a gateway can be reached over UDP alone. @return two endpoints, as {@link #find} finds them */
+    /** Returns the endpoints of a gateway that listens only on UDP. */
     public static Endpoints ofGateway() {
         final List<String> free = find(2);
         return new Endpoints(false, free.get(0), free.get(1));
     }
 
-    /**
-     * Finds endpoints whose ports nobody uses.
-     *
-     * @param count of them; all are held until the last one is found, so that they differ
-     * @return as {@code host:port}
-     * @throws UncheckedIOException if no port is free
-     */
+    /** Returns endpoints as {@code host:port}. All are held until the last is found, so that they differ. */
     public static List<String> find(final int count) {
         final List<DatagramSocket> held = new ArrayList<>();
         try {

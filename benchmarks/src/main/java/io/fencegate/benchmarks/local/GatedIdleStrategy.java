@@ -4,10 +4,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Idles as another strategy does while its gate is open, and sleeps in steps of a millisecond while it is closed: so two
- * spinning subjects can live in one process, and only the one that is measured takes a core.
- *
- * <p>One thread idles; any other opens and closes.
+ * Idles as another strategy does while its gate is open, and sleeps for a millisecond at a time while it is closed. Two
+ * spinning systems can so share a process, and only the one that is measured takes a core. One thread idles, and any
+ * other may open and close the gate.
  */
 public final class GatedIdleStrategy implements IdleStrategy {
     private static final long CLOSED_PARK_NS = 1_000_000;
@@ -15,16 +14,11 @@ public final class GatedIdleStrategy implements IdleStrategy {
     private final IdleStrategy idle;
     private volatile boolean isOpen = true;
 
-    /**
-     * An open gate.
-     *
-     * @param idle what to do while it is open
-     */
+    /** Creates it with the gate open. */
     public GatedIdleStrategy(final IdleStrategy idle) {
         this.idle = idle;
     }
 
-    /** Opens or closes the gate. @param open whether to idle as the other strategy does */
     public void open(final boolean open) {
         isOpen = open;
     }

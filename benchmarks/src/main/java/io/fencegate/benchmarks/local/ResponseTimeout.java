@@ -4,7 +4,7 @@ import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
-/** What a client does while no answer comes: idles, and gives up after a while. One thread. */
+/** Idles a client that waits for responses, and gives up after a minute without work. One thread. */
 public final class ResponseTimeout {
     private static final long ANSWER_DEADLINE_NS = WriteStream.TIMEOUT_NS;
 
@@ -12,21 +12,11 @@ public final class ResponseTimeout {
     private long sinceNs;
     private boolean isIdle;
 
-    /**
-     * A patience.
-     *
-     * @param idle what to do while nothing happens
-     */
     public ResponseTimeout(final IdleStrategy idle) {
         this.idle = idle;
     }
 
-    /**
-     * After each turn.
-     *
-     * @param workCount of the turn
-     * @throws WrongResponseException if nothing happened for a minute
-     */
+    /** Call it after each duty cycle. It throws a {@link WrongResponseException} when it gives up. */
     public void after(final int workCount) {
         if (workCount > 0) {
             if (isIdle) {

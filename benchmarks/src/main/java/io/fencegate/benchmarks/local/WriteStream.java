@@ -16,16 +16,12 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The writes of one writer to one resource. The sequence of each stands in its first and last eight bytes. Every answer
- * must be ACCEPTED, of the sequence that is next, in the generation of the first, at a position above the one before.
- *
- * <p>Client thread.
+ * The checked writes of one writer to one resource. A payload has its sequence in its first and last eight bytes, and
+ * so at least 16. Every response must be ACCEPTED, for the next sequence, in the first response's generation, and at a
+ * higher position than the last. Client thread.
  */
 public final class WriteStream implements WriteListener, AutoCloseable {
-    /**
-     * How long an answer may take, in nanoseconds: shared disks stall for seconds, and that is a latency to be told, not a
-     * session to be begun anew.
-     */
+    /** Shared disks stall for seconds. Such a stall is to count as latency, and not to end the session. */
     public static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int ANSWERS_PER_POLL = 64;
@@ -40,26 +36,12 @@ public final class WriteStream implements WriteListener, AutoCloseable {
     private long generation;
     private long position;
 
-    /**
-     * Opens a resource under the first token ever.
-     *
-     * @param client connected
-     * @param resource of this stream alone
-     * @param messageLength bytes of each write, at least 16
-     */
+    /** Opens a resource under the first token. A gateway without a seal key accepts any grant. */
     public WriteStream(final FencegateClient client, final String resource, final int messageLength) {
         this(client, resource, 1, messageLength, () -> {});
     }
 
-    /**
-     * Opens a resource. No sequencer takes part: without a key a gateway trusts whoever shows a grant.
-     *
-     * @param client connected
-     * @param resource of this stream alone
-     * @param serial of the token, from 1
-     * @param messageLength bytes of each write, at least 16
-     * @param onResponse told of each answer as it comes, once it was checked
-     */
+    /** Opens a resource under a token with a serial number from 1, and calls back after each checked response. */
     public WriteStream(
             final FencegateClient client,
             final String resource,
@@ -69,14 +51,7 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         this(client, new Grant(resource, Token.of(1, serial), client.clientId(), TTL_MS, 0), messageLength, onResponse);
     }
 
-    /**
-     * Opens the resource of a grant.
-     *
-     * @param client connected
-     * @param grant under which nothing has been written
-     * @param messageLength bytes of each write, at least 16
-     * @param onResponse called for each checked response
-     */
+    /** Opens the resource of an unused grant, and calls back after each checked response. */
     public WriteStream(
             final FencegateClient client, final Grant grant, final int messageLength, final Runnable onResponse) {
         if (messageLength < 2 * Long.BYTES) {
@@ -88,24 +63,14 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         writer = client.open(grant);
     }
 
-    /**
-     * How a client is set up that counts stalls rather than asks again.
-     *
-     * @param aeronDirectory of the media driver
-     * @param channel on which the gateway listens
-     * @return its configuration
-     */
+    /** Returns the configuration of a client that waits out a stall instead of retrying. */
     public static ClientConfig pauseTolerant(final String aeronDirectory, final String channel) {
         return ClientConfig.of(aeronDirectory)
                 .withGateway(channel)
                 .withTimeouts(TIMEOUT_NS, TIMEOUT_NS, ClientConfig.CONNECT_TIMEOUT_DEFAULT_NS);
     }
 
-    /**
-     * Offers the next write.
-     *
-     * @return false if there is no room before an answer comes
-     */
+    /** Offers the next write, and returns false if it must wait for a response first. */
     public boolean offer() {
         payload.putLong(0, offered + 1);
         payload.putLong(payload.capacity() - Long.BYTES, offered + 1);
@@ -130,24 +95,22 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         return count;
     }
 
-    /** Takes answers. @return work done */
+    /** Checks the responses that have arrived, and returns the work count. */
     public int poll() {
         return writer.poll(this, ANSWERS_PER_POLL);
     }
 
-    /** Writes that were offered. @return sequence of the last */
+    /** Returns the sequence of the last write that was offered. */
     public long offered() {
         return offered;
     }
 
-    /** Writes that were acknowledged. @return sequence of the last */
+    /** Returns the sequence of the last write that was acknowledged. */
     public long acknowledged() {
         return acknowledged;
     }
 
-    /**
-     * Reads the last record back: it must be the write that was acknowledged last, where the answer said, with its bytes.
-     */
+    /** Checks that the last record is the last acknowledged write, at the position of its response. */
     public void verifyLast() {
         final LastRecord last = client.read(writer.resource());
         final UnsafeBuffer read = new UnsafeBuffer(last.payload());

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 /**
- * One measure against Redis, with a row for each subject. A block of Redis alternates with one block of every subject.
+ * One measure against Redis, with a row for each system. A block of Redis alternates with one block of every system.
  *
  * @param what the start of each row's title
  * @param ipc the goal over IPC

@@ -3,43 +3,36 @@ package io.fencegate.benchmarks.measure;
 import java.util.Locale;
 
 /**
- * What a figure shall reach. Immutable.
+ * What a figure is to reach. Immutable.
  *
- * @param kind how the bound is meant
- * @param bound of the figure, in its unit; without meaning for {@link Kind#REPORTED}
+ * @param kind how the bound applies
+ * @param bound in the figure's unit; unused for {@link Kind#REPORTED}
  */
 public record Goal(Kind kind, double bound) {
-    /** How a bound is meant. */
+    /** How a bound applies. */
     public enum Kind {
         /** The figure must not be greater. */
         AT_MOST,
         /** The figure must not be less. */
         AT_LEAST,
-        /** There is none: the figure is told and left to the reader. */
+        /** The figure has no bound. */
         REPORTED
     }
 
-    /** A figure that is only told. @return no goal */
+    /** Returns the goal of a figure that is only reported. */
     public static Goal reported() {
         return new Goal(Kind.REPORTED, 0);
     }
 
-    /** A ceiling. @param bound the greatest that is good @return the goal */
     public static Goal atMost(final double bound) {
         return new Goal(Kind.AT_MOST, bound);
     }
 
-    /** A minimum. @param bound the least that is good @return the goal */
     public static Goal atLeast(final double bound) {
         return new Goal(Kind.AT_LEAST, bound);
     }
 
-    /**
-     * Judges a figure.
-     *
-     * @param value as measured
-     * @return met, not met, or only reported
-     */
+    /** Returns whether a value meets this goal, or {@link Outcome#REPORTED}. */
     public Outcome evaluate(final double value) {
         return switch (kind) {
             case REPORTED -> Outcome.REPORTED;

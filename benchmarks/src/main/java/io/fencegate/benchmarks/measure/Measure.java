@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One row of the table. Immutable.
+ * One row of the report. Immutable.
  *
- * @param id of the goal that it belongs to: {@code P1}; empty if it belongs to none
+ * @param id of its goal, such as {@code P1}, or empty
  * @param what was measured, in a few words
  * @param goal of the first figure
- * @param outcome what became of it
- * @param figures the one that the goal speaks of, then the absolute values; empty if failed or skipped
- * @param notes what the reader must know beside the figures
+ * @param outcome whether the goal was met, or why it was not evaluated
+ * @param figures the one that has the goal, then the absolute values; empty if failed or skipped
+ * @param notes what the reader must know about the figures
  */
 public record Measure(String id, String what, Goal goal, Outcome outcome, List<Figure> figures, List<String> notes) {
     /** Freezes the lists. */
@@ -24,17 +24,10 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
     }
 
     /**
-     * A ratio of two subjects that were measured in turns.
+     * Returns the row of a system divided by its baseline. The goal is evaluated only if all blocks were measured.
      *
-     * @param <T> what one block yields
-     * @param id of the goal
-     * @param what was measured
-     * @param goal of the ratio
-     * @param pairs the blocks
-     * @param value of a block, in the unit
-     * @param names of the subject and of its floor
-     * @param unit of the absolute values
-     * @return the row, judged if all blocks were measured
+     * @param value gives the figure of a block
+     * @param unit of that figure
      */
     public static <T> Measure ratio(
             final String id,
@@ -59,75 +52,35 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
                         .withNote("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
     }
 
-    /**
-     * A value of its own, beside nothing.
-     *
-     * @param id of the goal
-     * @param what was measured
-     * @param goal of the value
-     * @param figures the one that the goal speaks of, and whatever else there is to tell
-     * @return the row, judged
-     */
+    /** Returns the row of figures without a baseline. The goal applies to the first. */
     public static Measure value(final String id, final String what, final Goal goal, final Figure... figures) {
         return new Measure(id, what, goal, goal.evaluate(figures[0].spread().median()), List.of(figures), List.of());
     }
 
-    /**
-     * A measure that failed, kept as such.
-     *
-     * @param id of the goal
-     * @param what should have been measured
-     * @param goal that remains unjudged
-     * @param reason a sentence, with facts as {@code name=value}
-     * @return the row
-     */
+    /** Returns the row of a measurement that failed. The reason has fields of the form {@code name=value}. */
     public static Measure failed(final String id, final String what, final Goal goal, final String reason) {
         return new Measure(id, what, goal, Outcome.FAILED, List.of(), List.of(reason));
     }
 
-    /**
-     * A measure that cannot be made here.
-     *
-     * @param id of the goal
-     * @param what should have been measured
-     * @param goal that remains unjudged
-     * @param reason why not, and what would be needed
-     * @return the row
-     */
+    /** Returns the row of a measurement that cannot run here. The reason says what it needs. */
     public static Measure skipped(final String id, final String what, final Goal goal, final String reason) {
         return new Measure(id, what, goal, Outcome.SKIPPED, List.of(), List.of(reason));
     }
 
-    /**
-     * The same row with one more thing to know.
-     *
-     * @param note a sentence
-     * @return a copy
-     */
+    /** Returns a copy with one more note. */
     public Measure withNote(final String note) {
         final List<String> more = new ArrayList<>(notes);
         more.add(note);
         return new Measure(id, what, goal, outcome, figures, more);
     }
 
-    /**
-     * The same row as one that nobody may rely on as a whole, because the run was stopped.
-     *
-     * @param note what is missing
-     * @return a copy
-     */
+    /** Returns a copy that is marked as incomplete, with a note on what is missing. */
     public Measure partial(final String note) {
         return new Measure(id, what, goal, Outcome.PARTIAL, figures, notes).withNote(note);
     }
 
-    /**
-     * What two subjects are called.
-     *
-     * @param subject the one whose cost is asked for
-     * @param baseline the other
-     */
+    /** The names of a system under test and of its baseline, as the report prints them. */
     public record Names(String subject, String baseline) {
-        /** Most rows. */
         public static final Names GATEWAY_AND_BASELINE = new Names("gateway", "floor");
     }
 }

@@ -2,7 +2,7 @@ package io.fencegate.benchmarks.measure;
 
 import java.util.Locale;
 
-/** What became of a measure. */
+/** The status of a row. */
 public enum Outcome {
     /** The median of the figure reaches the goal. */
     MET,
@@ -10,9 +10,9 @@ public enum Outcome {
     NOT_MET,
     /** There is no goal to reach. */
     REPORTED,
-    /** The run was stopped before all blocks were measured: the figures are true and fewer, and nothing is judged. */
+    /** The run was stopped early. The figures are from fewer blocks, and the goal is not evaluated. */
     PARTIAL,
-    /** The rig broke, or an answer was wrong, or a stated rate was not held: there is no figure that could be trusted. */
+    /** The benchmark threw, a response was wrong, or a stated rate was missed. No figure can be trusted. */
     FAILED,
     /** Not measured here, and the note says why. */
     SKIPPED;

@@ -7,11 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * For how long the host of this virtual machine kept cores from it that had work to do. Hosts allot processor time in periods
- * of 100 ms, and what a machine writes to disk is often charged to it as well: so all its cores may stand still together for
- * many milliseconds, which no process in it can help.
- *
- * <p>Any thread.
+ * The time for which the hypervisor kept cores from this machine while they had work. Hosts allot CPU time in periods
+ * of 100 ms, and often charge disk writes to it too, so all cores may stop together for many milliseconds.
  */
 public final class StolenTime {
     private static final Path FILE = Path.of("/proc/stat");
@@ -22,11 +19,7 @@ public final class StolenTime {
 
     private StolenTime() {}
 
-    /**
-     * Since the machine started, of all cores together: {@code steal} in proc_stat(5).
-     *
-     * @return in milliseconds, in steps of 10; 0 where the system does not tell
-     */
+    /** Returns {@code steal} of proc_stat(5) for all cores since boot, in steps of 10 ms, or 0 if it is unknown. */
     public static long totalMs() {
         if (!Files.exists(FILE)) {
             return 0;

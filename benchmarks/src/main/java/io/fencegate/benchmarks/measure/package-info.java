@@ -1,2 +1,2 @@
-/** Figures: blocks in pairs, how they spread, the goal that they are held against, and the row that tells it. */
+/** Figures, their goals, and the rows of the report. */
 package io.fencegate.benchmarks.measure;

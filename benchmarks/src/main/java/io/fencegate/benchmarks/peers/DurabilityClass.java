@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-/** What an acknowledged write survives: only like is put beside like. */
+/** What an acknowledged write survives. Only systems of the same class are compared. */
 public enum DurabilityClass {
     /** The death of the server's process, and not the loss of power; of Hazelcast not even that, as its row says. */
     PAGE_CACHE("page cache"),

@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  * @param version of the peer's server
  * @param operation what the peer does, in a few words
  * @param unlike how the peer differs from Fencegate
- * @param workload of all subjects
+ * @param workload of all systems
  * @param peer its samples
  * @param ours one series for each profile and transport
  * @param roundsWanted how many rounds there should be

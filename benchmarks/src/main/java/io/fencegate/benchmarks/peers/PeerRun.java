@@ -22,7 +22,7 @@ record PeerRun(
         DurabilityClass durability,
         List<MeasuredSystem> measured,
         List<FencegateServer> servers) {
-    /** Measures. @param lines takes each line that there is until the run is stopped, or the peer breaks */
+    /** Reports each line that is measured until the run is stopped or the peer fails. */
     void measure(final Consumer<PeerLine> lines) throws Exception {
         for (final int writers : size.writers()) {
             if (!run.isStopped()) {

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A system that others fence their writes with. Immutable.
+ * A system that offers fenced writes, and is compared with Fencegate. Immutable.
  *
  * @param name by which it is chosen and installed
- * @param title for the reader
- * @param adapter main class of its load
- * @param server how its server is started
- * @param writes what a fenced write is in each durability class that it has
- * @param unlike what is not the same as with ours
- * @param lock what its lock is, or null if it grants none
+ * @param title in reports
+ * @param adapter the main class of its load process
+ * @param server starts its server
+ * @param writes describes a fenced write in each of its durability classes
+ * @param unlike how it differs from Fencegate
+ * @param lock describes its lock, or is null if it has none
  * @param isQuickStart whether its server starts within seconds
  */
 public record PeerSystem(

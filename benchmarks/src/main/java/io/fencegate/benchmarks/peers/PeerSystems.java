@@ -12,7 +12,7 @@ import io.fencegate.benchmarks.peers.server.RedisServer;
 import java.util.List;
 import java.util.Map;
 
-/** The systems that are measured beside ours. */
+/** The systems that Fencegate is compared with. */
 public final class PeerSystems {
     private PeerSystems() {}
 
@@ -23,12 +23,7 @@ public final class PeerSystems {
                 .toList();
     }
 
-    /**
-     * All of them.
-     *
-     * @param programs where servers are looked for
-     * @param libraries of the peers whose servers are Java
-     */
+    /** Returns all of them, in the order of the table. */
     static List<PeerSystem> all(final Programs programs, final Libraries libraries) {
         return List.of(
                 redis("redis", "Redis", programs),

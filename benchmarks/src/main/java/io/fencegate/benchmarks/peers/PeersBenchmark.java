@@ -16,14 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What others pay for a fenced write, beside ours: each peer's server on this machine, its own client library in a process
- * of its own, the same payload, as many writers as ours, in turns with the packaged server over UDP on the loopback interface
- * and over IPC; and what they pay for a lock whose grants are numbered, in turns with a lease of a sequencer of one node.
- * Durability classes are never mixed.
+ * Compares fenced writes with each peer. A peer's server and its client library each run in their own process on this
+ * machine, in turns with the packaged server over loopback UDP and over IPC. Payload, writers and durability class are
+ * the same. A peer's lock is compared with a lease of a one-node sequencer.
  *
- * <p>Before any figure is taken each subject must refuse a write under a stale token, and afterwards the very writers that
- * were measured must be refused when a newer holder has come. One peer's server runs at a time; what is not measured
- * sleeps. Not in these figures: a network, replication, other sizes of a peer's caches than its defaults.
+ * <p>Before it is measured, each system must refuse a write under a stale token. Afterwards it must refuse the measured
+ * writers once a newer holder has opened. One peer's server runs at a time. The figures include no network and no
+ * replication, and the peers have their default cache sizes.
  */
 public final class PeersBenchmark implements Benchmark {
     /** Name of the table that it leaves, and of its chart. */

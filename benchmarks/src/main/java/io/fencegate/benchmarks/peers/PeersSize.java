@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param length bytes of a payload
  * @param warmups rounds that are not counted
  * @param rounds that are
- * @param blockNs how long one block of one subject lasts
+ * @param blockNs how long one block of one system lasts
  * @param isQuickStartsOnly whether peers whose servers take their time to start are left out, and said to be
  */
 public record PeersSize(
@@ -52,7 +52,7 @@ public record PeersSize(
         writers = List.copyOf(writers);
     }
 
-    /** Every peer. @return their names, in the order of the table */
+    /** Returns the names of all peers, in the order of the table. */
     public static List<String> allNames() {
         return PeerSystems.names();
     }
@@ -71,15 +71,7 @@ public record PeersSize(
                 run.effort() == Effort.SMOKE);
     }
 
-    /**
-     * As asked for.
-     *
-     * @param names of the peers
-     * @param writers how many at a time
-     * @param length bytes of a payload
-     * @param seconds for each subject of a line, over all its blocks
-     * @return the size
-     */
+    /** Returns the size in which the counted blocks of each system and workload add up to {@code seconds}. */
     public static PeersSize of(
             final List<String> names, final List<Integer> writers, final int length, final double seconds) {
         final int rounds = Math.max(ROUNDS, (int) Math.ceil(seconds / BLOCK_MAX_SECONDS));

@@ -108,13 +108,13 @@ final class PeersTable {
         return number(spread.median()) + " (" + number(spread.min()) + " to " + number(spread.max()) + ")";
     }
 
-    /** Three digits that count. */
+    /** Formats three significant digits. */
     static String number(final double value) {
         return String.format(
                 Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 1 ? "%.2f" : "%.3f", value);
     }
 
-    /** The whole table with what must be read beside it. */
+    /** Returns the tables, followed by the method and by what was not measured. */
     String markdown() {
         final StringBuilder text = new StringBuilder(tables);
         if (!unlike.isEmpty()) {

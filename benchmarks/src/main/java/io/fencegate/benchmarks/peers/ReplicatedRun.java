@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Measures one running cluster in turns with a replicated gateway. One thread.
  *
- * @param run of the rig
+ * @param run of the benchmark
  * @param size how much is measured
  * @param system the cluster
  * @param peer its members and clients

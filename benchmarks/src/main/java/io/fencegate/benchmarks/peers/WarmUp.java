@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when a subject is warm: it has done enough operations for the optimising compiler to have seen them, and the
+ * Decides when a system is warm: it has done enough operations for the optimising compiler to have seen them, and the
  * compiler threads of its JVMs have been nearly idle in the last blocks. One thread.
  */
 public final class WarmUp {
@@ -22,7 +22,7 @@ public final class WarmUp {
     private static final int QUIET_BLOCKS_MIN = 2;
     private static final double COMPILER_SHARE_MAX = 0.05;
 
-    /** The block of a warm subject while others warm up. It keeps a suspended server's sessions from timing out. */
+    /** The block of a warm system while others warm up. It keeps a suspended server's sessions from timing out. */
     private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final long maxNs;
@@ -30,7 +30,7 @@ public final class WarmUp {
     private long elapsedNs;
     private int quietBlocks;
 
-    /** Loads a subject for one block. */
+    /** Loads a system for one block. */
     @FunctionalInterface
     public interface Load {
         Sample block(MeasuredSystem subject, long durationNs) throws Exception;
@@ -41,7 +41,7 @@ public final class WarmUp {
         maxNs = max.toNanos();
     }
 
-    /** Loads the subjects in turns, until each is warm or has had {@code max}. Returns their warm-ups. */
+    /** Loads the systems in turns, until each is warm or has had {@code max}. Returns their warm-ups. */
     public static List<WarmUp> inTurns(
             final List<MeasuredSystem> subjects, final Duration max, final BooleanSupplier stopped, final Load load)
             throws Exception {
@@ -55,7 +55,7 @@ public final class WarmUp {
                 if (durationNs == 0) {
                     load.block(subjects.get(i), KEEP_ALIVE_NS);
                 } else {
-                    // The compilers also work between a subject's blocks, and that counts too.
+                    // The compilers also work between a system's blocks, and that counts too.
                     final Sample sample = load.block(subjects.get(i), durationNs);
                     warmUps.get(i).onBlock(sample.block(), compilers.get(i).advanceNs());
                 }
@@ -64,7 +64,7 @@ public final class WarmUp {
         return warmUps;
     }
 
-    /** Returns the length of the next block, or 0 if the subject is warm or the time is up. */
+    /** Returns the length of the next block, or 0 if the system is warm or the time is up. */
     public long nextBlockNs() {
         return isSettled() ? 0 : Math.min(BLOCK_NS, Math.max(0, maxNs - elapsedNs));
     }

@@ -5,10 +5,10 @@ import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import java.io.IOException;
 
 /**
- * What all subjects of one line do.
+ * What all systems of one line do.
  *
  * @param isLock whether they acquire and release, rather than write
- * @param durability of every subject
+ * @param durability of every system
  * @param clients threads, each with its own connection
  * @param rate operations a second of each client; 0 for back to back
  * @param window pending writes of a pipelined client; 0 for blocking calls

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 /**
  * Compares appends through the proxy with Redis's token-checking script, both loaded by {@code redis-benchmark}.
  *
- * @param run of the rig
+ * @param run of the benchmark
  * @param program the path of {@code redis-benchmark}
  * @param directory for its output
  * @param server the sequencer and the gateway

@@ -15,12 +15,11 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A journal of one generation, written by the product's own appender: some fences, and behind them as many accepted
- * writes of each. Immutable.
+ * A journal of one generation that the product's appender has written: the fences, and then the writes. Immutable.
  *
  * @param directory that holds it
  * @param resources each with one fence
- * @param writesPerResource accepted under that fence: sequences 1, 2, 3 …
+ * @param writesPerResource accepted under that fence, from sequence 1
  */
 record FilledJournal(Path directory, int resources, long writesPerResource) {
     static final long TOKEN = Token.of(1, 1);
@@ -57,13 +56,7 @@ record FilledJournal(Path directory, int resources, long writesPerResource) {
         return 1 + resources + writes();
     }
 
-    /**
-     * Writes one, in turn to every resource, synced at the end.
-     *
-     * @param stopped turns true when nobody wants it any more
-     * @return it, or null if it was stopped
-     * @throws IOException if the disk is full
-     */
+    /** Writes to every resource in turn, and syncs at the end. Returns null if it was stopped. */
     static FilledJournal fill(
             final Path directory, final int resources, final long writes, final BooleanSupplier stopped)
             throws IOException {
@@ -122,7 +115,7 @@ record FilledJournal(Path directory, int resources, long writesPerResource) {
         return true;
     }
 
-    /** A new journal has nothing to tell. */
+    /** A new journal has nothing to recover. */
     private static final class NothingToRecover implements RecoveryHandler {
         @Override
         public void onRecovering() {

@@ -12,8 +12,8 @@ import io.fencegate.storage.GatewayConfig;
 import java.util.concurrent.Callable;
 
 /**
- * Starts a gateway over a journal, connects a client, opens the last resource with the grant that wrote to it, and stops
- * everything again. The open must tell the last sequence that was written, and recovery every write. The rig's thread.
+ * Starts a gateway on a journal, opens the last resource with the grant that wrote it, and stops again. The open must
+ * report the last written sequence, and recovery every resource. One thread.
  */
 final class GatewayStart implements Callable<Double> {
     private static final long LEASE_MS = 60_000;
@@ -28,7 +28,7 @@ final class GatewayStart implements Callable<Double> {
         this.journal = journal;
     }
 
-    /** One start. @return milliseconds until the open was answered */
+    /** Returns the milliseconds from the start to the open's response. */
     @Override
     public Double call() {
         final GatewayConfig config = GatewayConfig.of(aeronDirectory, FilledJournal.configOf(journal.directory()))

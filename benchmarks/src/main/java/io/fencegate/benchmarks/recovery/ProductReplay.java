@@ -14,10 +14,7 @@ import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryPlan;
 import io.fencegate.storage.recovery.FenceRecovery;
 
-/**
- * The product's two ways of reading a journal. Neither changes it, so that the next block reads the same files. One
- * thread.
- */
+/** The product's two ways to read a journal. Neither changes it, so each block reads the same files. */
 final class ProductReplay {
     private static final long SEED = 42;
 

@@ -11,18 +11,16 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Records replayed a second by the product, every checksum verified, beside Chronicle's own tailer that computes the same
- * checksums over the same bytes. Both read the same files in turns, on one thread, from the page cache, which the journal
- * still fills when it has just been written; each opens them anew for each block, and that is counted. Both must count
- * the same records and come to the same CRC, which covers all records before it.
+ * P9: the records per second that recovery and an audit read and verify, against {@link TailerBaseline}. All read the
+ * same files from the page cache on one thread, and open them again in each block, which is counted. All must count the
+ * same records and end with the same CRC, which covers every earlier record.
  *
- * <p>Not alike: the floor walks Chronicle's documents and computes one CRC for each record. Recovery reads the frames in
- * the mapped file itself, computes the same CRC, and besides reads the fence log, checks link, position, token and
- * sequence of each record, and fills a fence table, whose making is counted. An audit reads as recovery does, checks
- * checksum, link and position, and hands each record to a listener. So either may be faster than the floor where its
+ * <p>The baseline walks Chronicle's documents and computes each record's CRC. Recovery reads the frames of the mapped
+ * file itself. It also reads the fence log, checks each record's link, position, token and sequence, and builds a fence
+ * table. An audit checks checksum, link and position, and calls a listener. Either may beat the baseline, because its
  * reader is cheaper than Chronicle's.
  *
- * <p>Left out: a cold disk, journals of many generations, and what a start does besides (see {@link RestartBenchmark}).
+ * <p>Not measured: a cold disk, many generations, and the rest of a start (see {@link RestartBenchmark}).
  */
 public final class RecoveryBenchmark implements Benchmark {
     private static final double GOAL = 0.7;

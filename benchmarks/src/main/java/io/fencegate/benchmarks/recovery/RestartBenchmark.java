@@ -16,16 +16,12 @@ import io.fencegate.journal.JournalConfig;
 import java.util.List;
 
 /**
- * From the start of a gateway to its first answered open, with journals of two lengths and the same live resources: a
- * long journal beside a short one, in turns. What is opened must be told with the last sequence that was written to it.
+ * P10: the time from a gateway's start to its first open, with a long journal in turns with a short one that has the
+ * same live resources. It also measures a start from a checkpoint of many resources, and writing that checkpoint.
  *
- * <p>In this process: the gateway with its own threads, its media driver, and the client whose connection is part of the
- * time. A process that starts pays for its JVM besides, and runs recovery cold. Journals are read from the page cache.
- * Each start begins a generation and appends what starts append, so that both journals grow alike by some records a
- * block. The figure is the long start's time over the short one's. Journals are written once.
- *
- * <p>Beside that, what many live resources cost: a start that reads them from a checkpoint, as a gateway that runs writes
- * it now and then, and the checkpoint itself.
+ * <p>Gateway, media driver and client run in this process, and connecting counts. A real start also pays for its JVM
+ * and for cold code. The journals are written once, and read from the page cache. Each start adds a generation, so both
+ * grow by the same few records in a round.
  */
 public final class RestartBenchmark implements Benchmark {
     private static final double GOAL = 1.2;

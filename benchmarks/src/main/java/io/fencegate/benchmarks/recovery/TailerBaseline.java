@@ -15,9 +15,9 @@ import org.agrona.UnsafeApi;
 import org.agrona.checksum.Crc32c;
 
 /**
- * What reading costs with nothing of ours in it: Chronicle's own tailer over the queues of the first generation, and the
- * CRC32C of each record where it stands in the mapping, over the same bytes and by the same routine as the product's,
- * held to the one that is stored. It looks at a record's length and checksum and at nothing else: no chain, no fences. One thread.
+ * The cost of reading without Fencegate's code: Chronicle's tailer over the first generation. It computes each record's
+ * CRC32C in place, over the same bytes and with the same routine as the product, and compares it with the stored one.
+ * It checks no chain and no fences. One thread.
  */
 final class TailerBaseline {
     /** Where a record says how long it is: the first field that its checksum covers. */

@@ -1,2 +1,2 @@
-/** What a start costs: a journal read back beside a raw reader, and how long until a gateway answers. */
+/** The cost of a start: reading a journal against a raw reader, and the time to the first response. */
 package io.fencegate.benchmarks.recovery;

@@ -10,23 +10,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where and with what a run was made: without it a figure says nothing. Immutable.
+ * The machine, JVM and sources of a run. Immutable.
  *
- * @param processor model of the first core
+ * @param processor the model of the first core
  * @param cores that this process may use
- * @param kernel release
- * @param jdk name and version
- * @param flags of this JVM, but for the one that says where the sources are
+ * @param kernel its name and release
+ * @param jdk its name and version
+ * @param flags of this JVM, except for the path of the checkout
  * @param commit of the sources, with {@code +changes} if they differ from it
- * @param load of the machine when the run began: its average over a minute, threads that run or want to; negative if
- *     unknown
+ * @param load the one-minute load average when the run began; negative if unknown
  */
 public record Environment(
         String processor, int cores, String kernel, String jdk, List<String> flags, String commit, double load) {
     private static final String UNKNOWN = "unknown";
     private static final String HOME = "fencegate.home";
 
-    /** Looks around. @return this machine, this JVM, and these sources */
+    /** Returns the current environment. */
     public static Environment look() {
         return new Environment(
                 processorModel(),
@@ -40,7 +39,6 @@ public record Environment(
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** For programs. @return one object */
     public JsonObject toJson() {
         return new JsonObject()
                 .put("processor", processor)

@@ -26,13 +26,7 @@ final class LatencyPlots {
 
     private LatencyPlots() {}
 
-    /**
-     * Draws a chart, in place of an older one.
-     *
-     * @param file to write, a PNG
-     * @param title above it
-     * @param lines distributions in nanoseconds by name
-     */
+    /** Draws named distributions of nanoseconds, and replaces the file if it exists. */
     static void drawPercentiles(final Path file, final String title, final Map<String, Histogram> lines) {
         final XYChart chart = chart(title, "one message in so many took at least this long");
         lines.forEach((name, histogram) -> {

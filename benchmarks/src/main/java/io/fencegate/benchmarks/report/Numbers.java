@@ -4,7 +4,7 @@ import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.harness.Spread;
 import java.util.Locale;
 
-/** How figures look: three digits that count, and the least and the greatest beside the median. More would be noise. */
+/** Formats figures with three significant digits, and with the minimum and maximum beside the median. */
 final class Numbers {
     private Numbers() {}
 
@@ -18,7 +18,7 @@ final class Numbers {
         return text(spread.median()) + unit + " (" + text(spread.min()) + " to " + text(spread.max()) + ")";
     }
 
-    /** A number with three digits that count, thousands set apart. */
+    /** A number with three significant digits and thousands separators. */
     static String text(final double value) {
         final double magnitude = Math.abs(value);
         if (magnitude >= 100 || value == Math.rint(value)) {

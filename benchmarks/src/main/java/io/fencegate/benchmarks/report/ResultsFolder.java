@@ -15,11 +15,9 @@ import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * Keeps a run in a folder: {@code environment.json}, {@code table.md}, {@code table.json} (one row a line), one
- * {@code .hgrm} a distribution, one {@code .png} a chart. Everything is written as soon as it is there, so that a run
- * that is cut short leaves what it had.
- *
- * <p>One thread.
+ * Saves a run in a folder: {@code environment.json}, {@code table.md}, {@code table.json} with a row on each line, a
+ * {@code .hgrm} for each distribution and a {@code .png} for each chart. Each is written at once, so that a run that is
+ * killed leaves its results so far. One thread.
  */
 public final class ResultsFolder implements Results {
     private static final double NANOS_PER_MICRO = 1_000.0;
@@ -29,12 +27,9 @@ public final class ResultsFolder implements Results {
     private final Map<String, Map<String, Histogram>> charts = new LinkedHashMap<>();
 
     /**
-     * Makes the folder.
+     * Creates the folder, and saves the environment.
      *
-     * @param folder that must be new or empty
-     * @param environment of the run
-     * @throws IOException if it cannot be written
-     * @throws IllegalArgumentException if it holds something already: runs are not mixed
+     * @throws IllegalArgumentException if the folder is not empty, so that runs are not mixed
      */
     public ResultsFolder(final Path folder, final Environment environment) throws IOException {
         this.folder = Files.createDirectories(folder);
@@ -47,17 +42,11 @@ public final class ResultsFolder implements Results {
         write("environment.json", environment.toJson() + "\n");
     }
 
-    /** Where the run is kept. @return the folder */
     public Path folder() {
         return folder;
     }
 
-    /**
-     * Keeps the rows that there are so far.
-     *
-     * @param title of the table
-     * @param rows in order
-     */
+    /** Saves all rows so far. */
     public void rows(final String title, final List<Measure> rows) {
         final StringBuilder json = new StringBuilder();
         rows.forEach(row -> json.append(Table.json(row)).append('\n'));

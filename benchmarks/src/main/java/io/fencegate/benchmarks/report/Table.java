@@ -8,18 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The rows of a run: for a terminal, for a document, for programs. */
+/** Formats the rows of a report as text, Markdown or JSON. */
 public final class Table {
     private static final String INDENT = "       ";
 
     private Table() {}
 
-    /**
-     * For a terminal: what was measured and what became of it, under that the figures, and what there is to know.
-     *
-     * @param rows of the run
-     * @return lines without line feeds
-     */
+    /** Returns lines for a terminal: each row's title and outcome, and below them its figures and notes. */
     public static List<String> text(final List<Measure> rows) {
         final int width =
                 rows.stream().mapToInt(row -> row.what().length()).max().orElse(0);
@@ -40,12 +35,7 @@ public final class Table {
         return lines;
     }
 
-    /**
-     * For a document: a table in Markdown, with what there is to know in its last column.
-     *
-     * @param rows of the run
-     * @return lines, each ended by a line feed
-     */
+    /** Returns a table whose last column has the notes. */
     public static String markdown(final List<Measure> rows) {
         final StringBuilder text = new StringBuilder();
         text.append("| | measure | figure: median (least to greatest) | absolute | goal | outcome | to know |\n");
@@ -60,12 +50,6 @@ public final class Table {
         return text.toString();
     }
 
-    /**
-     * For programs.
-     *
-     * @param row of the run
-     * @return one object
-     */
     public static JsonObject json(final Measure row) {
         final JsonObject figures = new JsonObject();
         for (final Figure figure : row.figures()) {

@@ -1,2 +1,2 @@
-/** What a run leaves to its reader: the table, the environment that it was measured in, distributions and their plots. */
+/** The output of a run: tables, the environment, distributions and plots. */
 package io.fencegate.benchmarks.report;

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Whether a disk has room for what a rig is about to write: asked before, because a full disk measures nothing. */
+/** Checks beforehand that a disk has enough free space for a benchmark. */
 public final class DiskSpace {
-    /** Left alone, as the gateway does, and as much again for whatever else lives there. */
+    /** The gateway's disk reserve, and as much again for other users of the disk. */
     private static final long RESERVE_LENGTH = 512L << 20;
 
     /** What a record costs beside its own length: the queue's header and padding, and its share of the index. */
@@ -16,52 +16,28 @@ public final class DiskSpace {
 
     private final Disk disk;
 
-    /** Tells how much of a disk is free. */
+    /** Reports free space. */
     @FunctionalInterface
     public interface Disk {
-        /**
-         * Free space.
-         *
-         * @param directory on the disk
-         * @return bytes that this process may write
-         * @throws IOException if it cannot be told
-         */
+        /** Returns the bytes that this process may write to the disk of a directory. */
         long free(Path directory) throws IOException;
     }
 
-    /**
-     * Room on a disk.
-     *
-     * @param disk that is asked
-     */
     public DiskSpace(final Disk disk) {
         this.disk = disk;
     }
 
-    /** Room on the real disk. @return which asks the system */
+    /** Returns one that asks the file system. */
     public static DiskSpace ofSystem() {
         return new DiskSpace(directory -> Files.getFileStore(directory).getUsableSpace());
     }
 
-    /**
-     * What journaled writes take.
-     *
-     * @param writes how many
-     * @param messageLength bytes of each that a user wants written
-     * @return bytes on disk
-     */
+    /** Returns the bytes that writes of a payload length take in a journal. */
     public static long journaled(final long writes, final int messageLength) {
         return writes * (JournalLimits.ACCEPTED_FIXED_LENGTH + messageLength + RECORD_OVERHEAD_LENGTH);
     }
 
-    /**
-     * Whether it fits.
-     *
-     * @param directory that will be written to, made if it is not there
-     * @param length bytes that will be there at a time, at most
-     * @return nothing if it fits, else the reason why not
-     * @throws IOException if it cannot be told
-     */
+    /** Returns why so many bytes do not fit, or nothing if they do. It creates the directory if it is missing. */
     public Optional<String> lacks(final Path directory, final long length) throws IOException {
         Files.createDirectories(directory);
         final long free = disk.free(directory);

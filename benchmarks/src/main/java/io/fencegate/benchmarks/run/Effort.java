@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.run;
 
-/** How much a rig measures. */
+/** How much a benchmark measures. */
 public enum Effort {
-    /** A second or two for each rig: shows that it works; its figures mean nothing. */
+    /** A second or two for each benchmark. It shows that the benchmark works, and its figures mean nothing. */
     SMOKE,
-    /** Every rig together in a few minutes, at least ten blocks each where blocks alternate. */
+    /** A few minutes for all benchmarks, with at least ten rounds in each comparison. */
     QUICK,
-    /** As much as the rules of measuring ask for: what is published. */
+    /** Long enough for figures that are published. */
     FULL
 }

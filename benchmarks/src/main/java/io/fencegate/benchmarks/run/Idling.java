@@ -5,16 +5,16 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** What both threads of a round trip do while they wait: the same in both subjects. */
+/** How both threads of a round trip wait. The system under test and its baseline use the same. */
 public enum Idling {
     /** Never gives the core away; for two threads on two cores or more. */
     SPIN,
-    /** Offers the core at each turn. */
+    /** Yields in each duty cycle without work. */
     YIELD,
-    /** Sleeps up to a millisecond: measures the scheduler more than the subjects. */
+    /** Sleeps for up to a millisecond, and so mostly measures the scheduler. */
     BACKOFF;
 
-    /** A new strategy, for one thread. @return it */
+    /** Returns a strategy for one thread. */
     public IdleStrategy strategy() {
         return switch (this) {
             case SPIN -> BusySpinIdleStrategy.INSTANCE;

@@ -19,20 +19,12 @@ public final class PinnedLayout implements AutoCloseable {
     private final ProcessThreads threads = new ProcessThreads();
     private Set<Integer> original;
 
-    /**
-     * Plans, and moves no thread yet.
-     *
-     * @param run whose effort and idle strategy decide
-     */
+    /** Plans for a run's effort and idle strategy, and moves no thread yet. */
     public PinnedLayout(final Run run) {
         plan = run.effort() == Effort.SMOKE || run.idling() != Idling.SPIN ? Optional.empty() : plan();
     }
 
-    /**
-     * Moves the threads that exist now.
-     *
-     * @param serverNames of the threads for the event loop's core, which must not spin at the same time
-     */
+    /** Moves the threads that exist now. The named ones get the event loop's core, and must not spin together. */
     public void apply(final String... serverNames) {
         plan.ifPresent(cores -> {
             final List<ProcessThreads.Task> tasks = threads.list();
@@ -45,11 +37,8 @@ public final class PinnedLayout implements AutoCloseable {
     }
 
     /**
-     * Keeps a program off the core that a pinned server takes, as {@code fencegate plan} advises.
-     *
-     * @param command the program and its arguments
-     * @param taskset the program of that name, or null if there is none
-     * @return the command to run
+     * Returns a command that keeps a program off a pinned server's core, as {@code fencegate plan} advises. If {@code
+     * taskset} is null, the command is unchanged.
      */
     public static List<String> besideServer(final List<String> command, final Path taskset) {
         final List<String> confined = new ArrayList<>();

@@ -8,22 +8,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.IoUtil;
 
 /**
- * A directory that a run leaves to nobody, also when it is stopped by Ctrl-C: journals of gigabytes, and term buffers in
- * shared memory.
- *
- * <p>Made and closed by the rig's thread; a shutdown hook deletes what is left.
+ * A temporary directory. A shutdown hook deletes it if it is not closed, because it may hold gigabytes of journals, or
+ * term buffers in shared memory.
  */
 public final class Scratch implements AutoCloseable {
     private final Path directory;
     private final List<Path> all = new CopyOnWriteArrayList<>();
     private final Thread hook;
 
-    /**
-     * Makes a directory.
-     *
-     * @param parent of it, made if it is not there
-     * @throws IOException if it cannot be made
-     */
+    /** Creates a directory below {@code parent}, which is created too if it is missing. */
     public Scratch(final Path parent) throws IOException {
         Files.createDirectories(parent);
         directory = Files.createTempDirectory(parent, "fencegate-bench-");
@@ -32,12 +25,11 @@ public final class Scratch implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** The directory. @return its path */
     public Path directory() {
         return directory;
     }
 
-    /** Deletes another one too. @param path of a directory that may be gone already */
+    /** Deletes another directory along with this one, if it still exists then. */
     public void include(final Path path) {
         all.add(path);
     }

@@ -4,9 +4,9 @@ import java.util.Locale;
 
 /** How messages travel. */
 public enum Transport {
-    /** Shared memory: no driver on the way. */
+    /** Shared memory, without the media driver on the path. */
     IPC,
-    /** UDP over the loopback interface: the media driver and the kernel's sockets are on the way, both ways. */
+    /** Loopback, with the media driver and the kernel's sockets on the path in both directions. */
     UDP;
 
     @Override

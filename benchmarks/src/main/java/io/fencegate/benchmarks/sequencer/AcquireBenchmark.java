@@ -21,21 +21,17 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
 /**
- * Round trips of leases (acquire, renew, release) by the shipped client at the shipped sequencer beside the cluster floor
- * ({@link ClusterPair}): a cluster of as many nodes that is assembled by the same code and echoes a message of an
- * Acquire's length, asked by Aeron's own client. Closed loop, one client, one thread. Goal: P8. Reported beside it: one
- * node, logs that are synced, the hand-over to a waiter ({@link HandOver}) beside two messages of the floor, and many
- * leases at once ({@link LeasePipeline}).
+ * P8: the closed-loop round trips of acquire, renew and release, against a cluster of as many nodes that echoes a
+ * message of an Acquire's length (see {@link ClusterPair}). It also reports one node, synced logs, a {@link HandOver}
+ * against two echoes, and a {@link LeasePipeline}.
  *
- * <p>All nodes of both clusters run in this process, four threads each, and so does the clients' media driver. Threads of
- * the cluster whose block it is yield, in both subjects: three nodes have more threads than most machines have cores, so
- * none may spin; and as they are shipped, by backoff, each sleeps up to a millisecond, which would hide what the product
- * adds. The same as shipped is reported beside it. Clients wait as the library's blocking calls do: spin, yield, then
- * sleep, up to a millisecond. The cluster that waits for its turn stays up behind a {@link Gate}, heartbeats and all; what it takes of a core is measured and told
- * beside the figures. An election within a block ends the run. No two pairs of clusters live at the same time.
+ * <p>All nodes, with four threads each, and the clients' media driver run in this process. The measured cluster's
+ * threads yield: there are too many to spin, and the shipped backoff sleeps for up to a millisecond, which would hide
+ * what the product adds. Backoff is reported too. Clients wait as the library's blocking calls do. The other cluster
+ * stays up behind a {@link Gate}, and its CPU use is reported. An election during a block fails the run.
  *
- * <p>Left out: the network, nodes on hosts of their own, elections, snapshots, a table full of leases, and the answer's
- * length: a Granted is longer than the Acquire that the floor echoes.
+ * <p>Not measured: a network, elections, snapshots and a full lease table. A Granted is longer than the Acquire that
+ * the baseline echoes.
  */
 public final class AcquireBenchmark implements Benchmark {
     private static final String GOAL = "P8";
@@ -60,14 +56,11 @@ public final class AcquireBenchmark implements Benchmark {
     }
 
     /**
-     * Leases on clusters of the user's choice; nothing of it is judged.
+     * Measures clusters of the user's choice with the run's idle strategy, and evaluates no goal.
      *
-     * @param run what a rig is told; its idling is that of every thread
      * @param nodes of each cluster: 1, 3 or 5
-     * @param fileSyncLevel of its logs: 0 or 1
-     * @param messages acquires that count
-     * @return acquire, renew, release and hand-over beside the floor
-     * @throws Exception whatever breaks
+     * @param fileSyncLevel of their logs: 0 or 1
+     * @param messages the acquires that count
      */
     public static List<Measure> measure(final Run run, final int nodes, final int fileSyncLevel, final int messages)
             throws Exception {
@@ -192,7 +185,7 @@ public final class AcquireBenchmark implements Benchmark {
         return commands * (double) TimeUnit.SECONDS.toNanos(1) / tookNs;
     }
 
-    /** A block of the floor: each time is that of some messages one after the other. */
+    /** A block of the baseline: each time is that of some messages one after the other. */
     private static Histogram echoes(final ClusterPair pair, final int count, final int messages) {
         return pair.ofBaseline(() -> {
             final Histogram times = ClusterPair.histogram();
@@ -240,15 +233,7 @@ public final class AcquireBenchmark implements Benchmark {
                 pair.echo().messageLength());
     }
 
-    /**
-     * How much is measured.
-     *
-     * @param warmups blocks of each subject that are not counted
-     * @param blocks of each that are
-     * @param cycles of acquire, renew and release in a block
-     * @param handOvers in a block
-     * @param pipelined leases in a block
-     */
+    /** The rounds that are not counted, those that are, and a block's lease cycles, hand-overs or pipelined leases. */
     record Size(int warmups, int blocks, int cycles, int handOvers, int pipelined) {
         private static final int BLOCKS_MIN = 10;
         private static final int SYNCED = 3;

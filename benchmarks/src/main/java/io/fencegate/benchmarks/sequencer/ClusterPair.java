@@ -24,12 +24,9 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The shipped sequencer and its floor, of the same number of nodes, in this process, with the clients of both on one media
- * driver of their own. Both clusters are assembled by the product's own code from the settings of its embedded mode:
- * driver, archive, log, channels, term lengths, elections, disk; they idle as the shape says. What differs is the service: lease table, seals,
- * and a tick of its timer each 100 ms there, {@link EchoService} here.
- *
- * <p>Launch and close from the rig's thread.
+ * A sequencer and an {@link EchoService} cluster of as many nodes, in this process. Their clients share another media
+ * driver. The product's own code assembles both from the same settings. Only the service differs, and the sequencer's
+ * also has a timer every 100 ms. One thread.
  */
 final class ClusterPair implements AutoCloseable {
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
@@ -52,13 +49,11 @@ final class ClusterPair implements AutoCloseable {
     private FencegateClient client;
 
     /**
-     * Starts both clusters, waits for their leaders, connects a client to each.
+     * Starts both clusters, waits for their leaders, and connects a client to each.
      *
-     * @param shape of both
      * @param directory for their logs, on the disk that is measured
      * @param memory for the buffers of their drivers
-     * @param resource whose name's length decides that of the floor's messages
-     * @param baselineServices makes the floor's services
+     * @param resource whose name sets the length of the baseline's messages
      */
     ClusterPair(
             final Shape shape,
@@ -96,12 +91,12 @@ final class ClusterPair implements AutoCloseable {
                 ClientConfig.of(driver.aeronDirectoryName()).withSequencer(subject.ingressEndpoints()));
     }
 
-    /** A block of the sequencer, beside the gated floor. */
+    /** A block of the sequencer, beside the gated baseline. */
     <T> T ofSubject(final Runnable awakening, final Supplier<T> block) {
         return alone(subjectGate, baselineGate, awakening, block);
     }
 
-    /** A block of the floor, beside the gated sequencer. */
+    /** A block of the baseline, beside the gated sequencer. */
     <T> T ofBaseline(final Supplier<T> block) {
         return alone(baselineGate, subjectGate, echo::exchange, block);
     }
@@ -129,7 +124,7 @@ final class ClusterPair implements AutoCloseable {
         return measured;
     }
 
-    /** Nothing but the same leaders will do. */
+    /** Throws unless both clusters had a leader, and still have the same. */
     static void checkSame(final String before, final String after) {
         if (before.contains(NO_LEADER) || !before.equals(after)) {
             throw new WrongResponseException("an election invalidated the block: before=" + before + " after=" + after);
@@ -149,7 +144,7 @@ final class ClusterPair implements AutoCloseable {
                 .orElse(NO_LEADER);
     }
 
-    /** What the gated cluster took of one core, over all blocks so far. @return percent */
+    /** Returns the gated cluster's CPU use over all blocks so far, in percent of one core. */
     double gatedPercent() {
         return gatedNs == 0 ? Double.NaN : 100.0 * gatedCpuNs / gatedNs;
     }
@@ -159,7 +154,7 @@ final class ClusterPair implements AutoCloseable {
         return client;
     }
 
-    /** The floor's client. */
+    /** The baseline's client. */
     EchoClient echo() {
         return echo;
     }
@@ -173,12 +168,12 @@ final class ClusterPair implements AutoCloseable {
         client.poll();
     }
 
-    /** How clients wait: as the library does within a blocking call, the same for both. @return a new strategy */
+    /** Returns a new idle strategy like that of the library's blocking calls. The clients of both clusters use it. */
     static IdleStrategy clientIdle() {
         return new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(1));
     }
 
-    /** For nanoseconds. @return an empty one */
+    /** Returns an empty histogram of nanoseconds. */
     static Histogram histogram() {
         return new Histogram(HISTOGRAM_MAX_NS, HISTOGRAM_DIGITS);
     }
@@ -199,9 +194,8 @@ final class ClusterPair implements AutoCloseable {
      * What both clusters have in common.
      *
      * @param nodes 1, 3 or 5
-     * @param fileSyncLevel of archive and cluster: 0 the page cache, 1 synced
-     * @param idling of every thread of the cluster whose block it is, and of the clients' driver: {@link Idling#BACKOFF}
-     *     is how they are shipped
+     * @param fileSyncLevel of archive and cluster: 0 for the page cache, 1 for the disk
+     * @param idling of the measured cluster and the clients' driver; {@link Idling#BACKOFF} is as shipped
      */
     record Shape(int nodes, int fileSyncLevel, Idling idling) {
         List<SequencerConfig> configs(final String name, final Path directory, final Path memory) {

@@ -17,10 +17,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The floor's client: Aeron's own, with the channels that the product's client uses. It sends the bytes of an Acquire,
- * each with a number of its own, and every answer must have exactly the bytes of the oldest message that is unanswered.
- *
- * <p>The rig's thread.
+ * The baseline's client: Aeron's own, on the channels that Fencegate's uses. It sends numbered Acquire messages, and
+ * every response must equal the oldest pending one. One thread.
  */
 final class EchoClient implements EgressListener, AutoCloseable {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -57,12 +55,12 @@ final class EchoClient implements EgressListener, AutoCloseable {
         }
     }
 
-    /** Sends one message and waits for its answer. */
+    /** Sends one message and waits for its response. */
     void exchange() {
         pipeline(1, 1);
     }
 
-    /** Sends so many messages, keeping some under way at once, and waits for the last answer. */
+    /** Sends so many messages, keeping some pending at once, and waits for the last response. */
     void pipeline(final int messages, final int window) {
         final long last = sent + messages;
         long deadlineNs = System.nanoTime() + DEADLINE_NS;
@@ -111,7 +109,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
         return MessageHeaderEncoder.ENCODED_LENGTH + acquire.encodedLength();
     }
 
-    /** Keeps the session alive, and takes in what is there, while the other subject is measured. */
+    /** Keeps the session alive, and takes in what is there, while the other system is measured. */
     void stayAlive() {
         if (!cluster.sendKeepAlive()) {
             throw new WrongResponseException("baseline keepAlive=refused");

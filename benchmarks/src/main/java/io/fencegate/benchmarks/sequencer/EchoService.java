@@ -10,10 +10,8 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * The floor of a cluster: offers back the bytes of each message as they came, and knows nothing else. A message that the
- * transport does not take after a few tries is not answered, which the client notices.
- *
- * <p>The service container's thread.
+ * The baseline of a cluster, which sends each message back. It drops a response that the transport refuses several
+ * times, and the client notices that. Service thread.
  */
 public class EchoService implements ClusteredService {
     private static final int TRIES = 10;

@@ -10,13 +10,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Before every thread of a cluster: while it is open, they idle as they are told to; while it is closed, each sleeps some
- * milliseconds after every turn, so that the cluster lives on, heartbeats and all, and leaves the cores to the other one.
- *
- * <p>Any thread; each of the strategies is one thread's.
+ * Gates the idle strategies of all threads of a cluster. While it is closed, each thread sleeps after every duty cycle,
+ * so that the cluster keeps sending heartbeats but leaves the cores to the other one. Thread-safe.
  */
 final class Gate {
-    /** Of a closed gate, at each turn: a small part of the time in which a leader must be heard of. */
+    /** The sleep behind a closed gate: a small part of the leader's heartbeat timeout. */
     static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -25,26 +23,21 @@ final class Gate {
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
     private volatile boolean isOpen = true;
 
-    /**
-     * An open gate.
-     *
-     * @param idling {@link Idling#BACKOFF}: as shipped; else what threads do instead
-     */
+    /** Creates an open gate. With {@link Idling#BACKOFF}, each thread keeps its shipped strategy. */
     Gate(final Idling idling) {
         this.idling = idling;
     }
 
-    /** Opens or closes the gate. @param open whether to idle as told */
     void open(final boolean open) {
         isOpen = open;
     }
 
-    /** A thread's strategy behind this gate. @param shipped that it would have without one */
+    /** Returns the gated strategy for a thread that would otherwise have the shipped one. */
     IdleStrategy before(final IdleStrategy shipped) {
         return new Gated(idling == Idling.BACKOFF ? shipped : idling.strategy());
     }
 
-    /** What all threads behind the gate have taken. @return nanoseconds of processor time, of those alive */
+    /** Returns the CPU time of the live threads behind the gate. */
     long cpuNs() {
         long cpuNs = 0;
         for (final Thread thread : threads) {
@@ -53,7 +46,7 @@ final class Gate {
         return cpuNs;
     }
 
-    /** How many threads have idled here. @return their count */
+    /** Returns the number of threads that have idled here. */
     int threads() {
         return threads.size();
     }

@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.sequencer;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.lease.Lease;
 
-/** What must hold of the answers that concern one resource. One thread. */
+/** What must hold of the responses that concern one resource. One thread. */
 final class GrantCheck {
     private final String resource;
     private final long ttlMs;

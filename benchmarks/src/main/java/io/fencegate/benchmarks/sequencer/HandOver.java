@@ -12,12 +12,9 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * One lease between two clients with a session each, polled in turns by one thread: the one holds it, the other is known
- * to be in the queue, the holder releases. Measured from there until the other one's library says that the lease is its
- * own, which is after the grant out of the queue came and was renewed, as the library does with each such grant: two
- * messages of the cluster one after the other. Then they change places.
- *
- * <p>The rig's thread.
+ * Passes one lease back and forth between two clients, which one thread polls. A hand-over lasts from the holder's
+ * release until the queued waiter's library reports the lease. The library renews a grant from the queue first, so that
+ * is two cluster messages in a row.
  */
 final class HandOver {
     private static final Duration TTL = Duration.ofMinutes(10);
@@ -39,7 +36,7 @@ final class HandOver {
         lease = check.granted(holder.acquire(resource, TTL, Duration.ZERO), holder.clientId());
     }
 
-    /** The lease goes over once. @param times where to note what it took, in nanoseconds */
+    /** Hands the lease over once, and records the nanoseconds. */
     void run(final Histogram times) {
         final PendingLease next = waiter.offerAcquire(resource, TTL, WAIT);
         until(() -> next.place() > 0 || next.isDone(), "queued");

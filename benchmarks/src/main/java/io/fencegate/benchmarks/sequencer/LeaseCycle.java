@@ -6,10 +6,8 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * The life of a lease, over and over: acquire, renew, release, each by the library's blocking call. A release that was
- * answered but not done is noticed by the next acquire, which would get the same token back.
- *
- * <p>The rig's thread.
+ * Acquires, renews and releases a lease with the library's blocking calls. If a release had no effect, the next acquire
+ * returns the same token, which fails the check. One thread.
  */
 final class LeaseCycle {
     private static final Duration TTL = Duration.ofMinutes(1);
@@ -24,7 +22,7 @@ final class LeaseCycle {
         check = new GrantCheck(resource, TTL.toMillis());
     }
 
-    /** One life. @param times where to note what each of the three calls took */
+    /** Runs one cycle, and records the time of each call. */
     void run(final Times times) {
         final long begunNs = System.nanoTime();
         final Lease lease = client.acquire(resource, TTL, Duration.ZERO);
@@ -42,20 +40,14 @@ final class LeaseCycle {
         times.release.recordValue(releasedNs - releaseNs);
     }
 
-    /**
-     * What calls took, in nanoseconds.
-     *
-     * @param acquire from the call to the lease
-     * @param renew from the call to the renewed lease
-     * @param release from the call to its end
-     */
+    /** The nanoseconds that each kind of call took. */
     record Times(Histogram acquire, Histogram renew, Histogram release) {
         /** Nothing yet. */
         static Times empty() {
             return new Times(ClusterPair.histogram(), ClusterPair.histogram(), ClusterPair.histogram());
         }
 
-        /** Of the floor, whose messages are all alike. */
+        /** Of the baseline, whose messages are all alike. */
         static Times same(final Histogram histogram) {
             return new Times(histogram, histogram, histogram);
         }

@@ -11,11 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Many resources at once by one client: each is acquired, and released as soon as it is granted, and acquired again, so
- * that as many commands are under way as there are resources. Each grant is checked against the one before of its
- * resource, and no two may bear the same token.
- *
- * <p>The rig's thread.
+ * One client that acquires and releases many resources at once, with one command pending for each. Each grant is
+ * checked against the last of its resource, and no two may have the same token. One thread.
  */
 final class LeasePipeline {
     private static final Duration TTL = Duration.ofMinutes(1);
@@ -37,7 +34,7 @@ final class LeasePipeline {
         }
     }
 
-    /** Takes and gives back so many leases, and returns when the last is given back. @return what it took, nanoseconds */
+    /** Acquires and releases so many leases, and returns the nanoseconds until the last release. */
     long run(final int leases) {
         tokens = new long[leases];
         begun = 0;
@@ -65,7 +62,7 @@ final class LeasePipeline {
         return tookNs;
     }
 
-    /** No two are the same. */
+    /** Throws if a token occurs twice. */
     static void checkTokens(final long[] tokens) {
         Arrays.sort(tokens);
         for (int i = 1; i < tokens.length; i++) {

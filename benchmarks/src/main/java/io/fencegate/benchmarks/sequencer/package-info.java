@@ -1,2 +1,2 @@
-/** What a lease costs: the shipped sequencer and client beside a cluster, assembled in the same way, that only echoes. */
+/** The cost of a lease, against a cluster that is assembled in the same way and only echoes. */
 package io.fencegate.benchmarks.sequencer;

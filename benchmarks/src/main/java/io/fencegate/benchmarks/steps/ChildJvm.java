@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program of ours in a JVM of its own, which never outlives the call. The rig's thread. */
+/** Runs a class of this module in its own JVM, which never outlives the call. */
 final class ChildJvm {
     private static final long DEADLINE_S = 300;
     private static final long LOOK_MS = 100;
@@ -17,14 +17,10 @@ final class ChildJvm {
     private ChildJvm() {}
 
     /**
-     * Runs it to its end.
+     * Runs a main class to its end, and returns its last line of output, or null if the run was stopped.
      *
-     * @param flags of the JVM beside those that this one was started with to open modules
-     * @param program with a main method
-     * @param arguments of it
-     * @param run that it belongs to: when that is stopped, so is the process
-     * @return the last line that it printed; null if it was stopped
-     * @throws IOException if it fails, or does not end
+     * @param flags of the JVM, besides those with which this one opens modules
+     * @throws IOException if it fails or times out
      */
     static String lineOf(final List<String> flags, final Class<?> program, final List<String> arguments, final Run run)
             throws IOException, InterruptedException {

@@ -10,9 +10,9 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The gateway's table with every resource opened by one session and one record accepted in each. The locator of that
- * record is the handle to check next, so that no check begins before the one before it is done. No payload: its checksum
- * is another step. One thread.
+ * A fence table in which one session has opened every resource and written one record to each. That record's locator is
+ * the handle to check next, so no check can begin before the last has ended. The writes have no payload, because its
+ * checksum is another step. One thread.
  */
 public final class FenceWalk implements AutoCloseable {
     private static final long TOKEN = (1L << 40) | 1;
@@ -25,11 +25,7 @@ public final class FenceWalk implements AutoCloseable {
     private final WriteRequest write = new WriteRequest();
     private final RecordRef record = new RecordRef();
 
-    /**
-     * Opens every resource.
-     *
-     * @param successors where each leads
-     */
+    /** Opens every resource. {@code successors} has the next handle for each. */
     public FenceWalk(final int[] successors) {
         fences = new OffHeapFenceTable(successors.length, (long) successors.length * NAME_LENGTH, 1, 42);
         write.payload(new UnsafeBuffer(new byte[0]), 0, 0);
@@ -44,13 +40,7 @@ public final class FenceWalk implements AutoCloseable {
         }
     }
 
-    /**
-     * One check of the write that comes next.
-     *
-     * @param handle of the resource
-     * @return the handle to check next
-     * @throws WrongResponseException if the table answers wrongly
-     */
+    /** Checks a resource's next write, which must be accepted, and returns the handle to check next. */
     public int check(final int handle) {
         final Verdict verdict = fences.checkWrite(SESSION, write.header(handle, TOKEN, 2, 0), true);
         if (verdict != Verdict.ACCEPTED) {
@@ -60,13 +50,7 @@ public final class FenceWalk implements AutoCloseable {
         return (int) record.locator();
     }
 
-    /**
-     * Many checks, each where the one before leads.
-     *
-     * @param handle to begin with
-     * @param steps to take
-     * @return the handle to check next
-     */
+    /** Makes so many checks from a handle on, and returns the handle to check next. */
     public int walk(final int handle, final int steps) {
         int next = handle;
         for (int i = 0; i < steps; i++) {

@@ -19,11 +19,7 @@ public final class LockMemory {
 
     private LockMemory() {}
 
-    /**
-     * Runs the measurement.
-     *
-     * @param args a connection string, the number of lock cycles, and the number of locks to hold
-     */
+    /** The arguments are a connection string, the number of lock cycles, and the number of locks to hold. */
     public static void main(final String[] args) throws InterruptedException {
         try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
             final double perCycle = allocatedPerCycle(gate, Integer.parseInt(args[1]));

@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.steps;
 import org.agrona.UnsafeApi;
 
 /**
- * What the memory costs with no law in it: one random read of a cache line from a table of as many lines. Each line holds
- * the index of the next one to read, so that no read begins before the one before it is done. One thread.
+ * The cost of memory alone: a random read of one cache line from a table with a line for each resource. Each line holds
+ * the index of the next, so no read can begin before the last has ended. One thread.
  */
 final class MemoryBaseline implements AutoCloseable {
     private static final int LINE_SHIFT = 6;
@@ -22,18 +22,12 @@ final class MemoryBaseline implements AutoCloseable {
         }
     }
 
-    /** One read. @param index of the line @return the index of the line to read next */
+    /** Reads a cache line, and returns the index of the next. */
     int read(final int index) {
         return (int) UnsafeApi.getLong(lines + ((long) index << LINE_SHIFT));
     }
 
-    /**
-     * Many reads, each where the one before leads.
-     *
-     * @param index of the line to begin with
-     * @param steps to take
-     * @return the index of the line to read next
-     */
+    /** Makes so many reads from an index on, and returns the index to read next. */
     int walk(final int index, final int steps) {
         int next = index;
         for (int i = 0; i < steps; i++) {

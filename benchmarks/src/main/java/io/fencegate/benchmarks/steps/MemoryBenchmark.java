@@ -14,12 +14,11 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What a resource takes in a full fence table, with a name of 24 bytes: outside the heap as Linux counts it (the growth
- * of the process's anonymous memory), held to what the table itself accounts for; and on the heap in use after
- * collections, against a small table. Each sample is a process of its own that does nothing else, see {@link TableMemory}.
+ * P11: the memory per resource of a full fence table, with names of 24 bytes. Off-heap memory is the growth of the
+ * process's anonymous memory, and must agree with the table's own account. Heap use is measured after collections,
+ * against a small table. Each sample is a new {@link TableMemory} process.
  *
- * <p>A table takes its memory at the start, for as many resources as it may hold: one that is half empty takes twice as
- * much for each.
+ * <p>A table allocates for its capacity at the start, so a half-empty one needs twice as much per resource.
  */
 public final class MemoryBenchmark implements Benchmark {
     private static final double GOAL_OFF_HEAP = 128;
@@ -28,10 +27,10 @@ public final class MemoryBenchmark implements Benchmark {
     private static final long TOLERANCE_BYTES = 4L << 20;
 
     /**
-     * What one process told. Immutable.
+     * The output of one process.
      *
      * @param resources in the table
-     * @param accounted bytes outside the heap, as the table says
+     * @param accounted off-heap bytes according to the table
      * @param anonymous bytes by which the process grew
      * @param heap bytes by which the heap in use grew
      */
@@ -49,7 +48,7 @@ public final class MemoryBenchmark implements Benchmark {
             return new Sample(values[0], values[1], values[2], values[3]);
         }
 
-        /** The table must have told the truth about itself. */
+        /** Throws unless the table's account agrees with the kernel's. */
         Sample checked(final long resourcesExpected) {
             if (resources != resourcesExpected
                     || Math.abs(anonymous - accounted) > TOLERANCE * accounted + TOLERANCE_BYTES) {

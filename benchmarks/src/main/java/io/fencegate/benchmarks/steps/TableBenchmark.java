@@ -11,14 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fence check of a write, in tables of several sizes and in random order, beside the floor of memory: one random read
- * of a cache line from a table of as many lines. Both follow the same random cycle through all resources, and in both the
- * next step is known only from what the step before has read, so that neither hides its misses. After each pair of blocks
- * both must have come to the same place; each verdict must be ACCEPTED.
+ * P4: the fence check of a write in tables of several sizes, against {@link MemoryBaseline}. Both follow the same
+ * random cycle, and each step depends on the last, so neither hides its cache misses. Both must end at the same entry,
+ * and every verdict must be ACCEPTED.
  *
- * <p>One thread, one JVM, both tables at once in memory of their own, taken in the same way. Each block begins with steps
- * that are not counted, so that neither pays for what the other has driven out of the caches. Left out: the checksum of
- * the payload, which is a step of its own.
+ * <p>Both tables are allocated in the same way, in one JVM. A block begins with steps that do not count, so that
+ * neither pays for what the other evicted from the caches. The payload's checksum is not included.
  */
 public final class TableBenchmark implements Benchmark {
     private static final double GOAL = 1.5;
@@ -43,7 +41,7 @@ public final class TableBenchmark implements Benchmark {
         int walk(int from, int steps);
     }
 
-    /** Measures blocks of one walk. @return nanoseconds a step */
+    /** Measures blocks of one walk, in nanoseconds per step. */
     private static final class Walker {
         private final Walk walk;
         private final Extent extent;

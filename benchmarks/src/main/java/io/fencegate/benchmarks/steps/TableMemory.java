@@ -9,12 +9,9 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The program of a process whose only work is a full fence table: every resource opened, with a name of 24 bytes. Prints
- * one line of {@code name=value}: what the table says that it took, how much the process's anonymous memory grew as Linux
- * counts it, and how much more of the heap is in use after collections than with a small table. The heap is taken and
- * touched at the start, and a table was made before, so that neither the collector nor the loading of classes is counted.
- *
- * <p>Main thread.
+ * A process that fills a fence table with names of 24 bytes. It prints one line of {@code name=value}: the table's own
+ * account, the growth of anonymous memory, and the heap in use beyond that of a small table. The heap is touched at the
+ * start and a table is built beforehand, so that the collector and class loading do not count.
  */
 public final class TableMemory {
     private static final int NAME_LENGTH = 24;
@@ -32,12 +29,7 @@ public final class TableMemory {
         name.putStringWithoutLengthAscii(0, NAME_HEAD);
     }
 
-    /**
-     * Fills a table and prints what it took.
-     *
-     * @param args how many resources
-     * @throws IOException if Linux does not tell the memory of the process
-     */
+    /** The argument is the number of resources. */
     public static void main(final String[] args) throws IOException {
         final int resources = Integer.parseInt(args[0]);
         final TableMemory program = new TableMemory();

@@ -1,2 +1,2 @@
-/** What the steps of a write cost, each alone: the law's table beside bare memory, and what the table takes. */
+/** The fence table against bare memory, and the memory use of the table and of locks. */
 package io.fencegate.benchmarks.steps;

@@ -8,11 +8,8 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What appending costs with nothing of ours in it: records that were built before, with the bytes that a user wants
- * written and no more, appended in a loop by the calling thread to a fresh queue. The number of a record, which repeats
- * after {@link #built()} of them, stands in its first and last eight bytes.
- *
- * <p>One thread.
+ * The cost of appending without Fencegate's code: the calling thread appends prepared payloads to a new queue. A record
+ * has its number, modulo {@link #built()}, in its first and last eight bytes. One thread.
  */
 final class AppendBaseline implements AutoCloseable {
     private static final int BUILT_LENGTH_MAX = 256 << 10;
@@ -24,12 +21,7 @@ final class AppendBaseline implements AutoCloseable {
     private final RawQueue queue;
     private long appended;
 
-    /**
-     * An empty queue.
-     *
-     * @param directory of the queue, which does not exist yet
-     * @param messageLength bytes of a record, at least 16
-     */
+    /** Creates a queue in a new directory, for records of at least 16 bytes. */
     AppendBaseline(final Path directory, final int messageLength) {
         this.messageLength = messageLength;
         built = BUILT_LENGTH_MAX / messageLength;
@@ -41,19 +33,12 @@ final class AppendBaseline implements AutoCloseable {
         queue = new RawQueue(directory);
     }
 
-    /** Records that were built. @return how many different ones there are */
+    /** Returns the number of different records. */
     int built() {
         return built;
     }
 
-    /**
-     * Measures.
-     *
-     * @param runIn records before the first that counts
-     * @param writes records that count
-     * @param stopped turns true when the user has had enough
-     * @return what they took; fewer were written if it was stopped
-     */
+    /** Appends {@code runIn} records that do not count, and then measures {@code writes}, or fewer if stopped. */
     ThroughputBlock block(final long runIn, final long writes, final BooleanSupplier stopped) {
         append(runIn, stopped);
         final long startNs = System.nanoTime();

@@ -11,13 +11,11 @@ import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Every stream of a gateway with one write under way: as soon as it is answered, the next is offered. A latency is from
- * just before an offer until the client's thread has taken the answer.
- *
- * <p>Client thread, which turns from stream to stream.
+ * Keeps one write pending on every stream of a gateway. A latency lasts from just before the offer until the client
+ * thread has the response. That thread polls the streams in turn.
  */
 final class ClosedWriters {
-    /** The gateway lets answers leave before it counts the sync that they waited for. */
+    /** The gateway lets responses leave before it counts the sync that they waited for. */
     private static final long SYNC_COUNTED_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final ThroughputGateway gateway;
@@ -33,13 +31,7 @@ final class ClosedWriters {
         gateway.open(false);
     }
 
-    /**
-     * Measures.
-     *
-     * @param limit of the block
-     * @param stopped turns true when the user has had enough
-     * @return what the writes took
-     */
+    /** Measures one block, which must have synced at least once. */
     SyncedBlock block(final Limit limit, final BooleanSupplier stopped) {
         gateway.open(true);
         write(new Limit(Limit.RUN_IN, Long.MAX_VALUE), Limit.histogram(), () -> false);
@@ -56,7 +48,7 @@ final class ClosedWriters {
         return new SyncedBlock(writes, syncs, latencies);
     }
 
-    /** Returns when every write that was offered is answered. */
+    /** Returns when every write that was offered is acknowledged. */
     private long write(final Limit limit, final Histogram latencies, final BooleanSupplier stopped) {
         final long startNs = System.nanoTime();
         long offersLeft = (long) limit.writes() * streams.size();

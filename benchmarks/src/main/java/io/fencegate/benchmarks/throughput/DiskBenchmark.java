@@ -23,19 +23,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes that are on disk when they are answered, beside an append and fdatasync of the same file.
+ * P7: writes that are on disk when they are acknowledged, against {@link SyncBaseline} on the same disk.
  *
- * <p>The subject is a client thread with one writer, then with 64 of as many resources in one session, each with one
- * write under way: as soon as it is answered, the next is offered. In the same process are the line of a gateway and the
- * agent that syncs, idling as a gateway's does beside a line that has a core of its own. The floor is one thread that
- * appends a record of the user's bytes to a raw Chronicle queue and syncs its file, again and again. Both lie on the same
- * disk. The gateway's segments have their space before they are written, the floor's file takes it as it grows; in neither was a
- * block written before, so a sync also brings to disk that there is something in it now.
+ * <p>One client thread has one writer, and then 64 in one session, each with its own resource and one pending write.
+ * The gateway runs in the same process. Its segments are preallocated, and the baseline's file grows. Neither has
+ * written its blocks before, so a sync also stores that they are in use.
  *
- * <p>Three threads are on a write's path. They spin only where the machine has three cores; on fewer they yield, for a
- * thread that spins would keep the one that syncs from its core.
- *
- * <p>Syncs are those of the journal's records, as the gateway itself counts them; those of its fences are not on the path.
+ * <p>Client, event loop and sync agent are on a write's path. With fewer than three cores they yield, because a
+ * spinning thread would keep the sync agent from its core. The syncs are those of the journal's records, as the gateway
+ * counts them. Syncs of fences are not on the path.
  */
 public final class DiskBenchmark implements Benchmark {
     private static final String ID = "P7";
@@ -50,7 +46,6 @@ public final class DiskBenchmark implements Benchmark {
     private final DiskSpace diskSpace;
     private final Forcing forcing;
 
-    /** On the real disk. */
     public DiskBenchmark() {
         this(DiskSpace.ofSystem(), Forcing.DATA);
     }
@@ -148,13 +143,7 @@ public final class DiskBenchmark implements Benchmark {
         return writers == 1 ? "1 writer" : writers + " writers";
     }
 
-    /**
-     * How much is measured. Immutable.
-     *
-     * @param warmups blocks of each subject that are not counted
-     * @param blocks of each that are
-     * @param writes in a block, of each writer
-     */
+    /** The rounds that are not counted, those that are, and each writer's writes in a block. */
     private record Size(int warmups, int blocks, int writes) {
         /** Bytes of all journals and queues together. */
         long length() {

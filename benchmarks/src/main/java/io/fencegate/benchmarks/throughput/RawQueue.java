@@ -14,10 +14,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * A Chronicle queue with nothing of ours in it: the same roll cycle and mapped block as the journal's, and neither a
- * clock that is read for each record nor a sync of its own, so that it is as fast as it can be.
- *
- * <p>One thread.
+ * A plain Chronicle queue with the journal's roll cycle and block length. To be as fast as possible, it reads no clock
+ * for a record and does not sync. One thread.
  */
 final class RawQueue implements AutoCloseable {
     private static final long BLOCK_LENGTH = 256L << 20;

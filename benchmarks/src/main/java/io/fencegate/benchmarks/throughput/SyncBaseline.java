@@ -12,12 +12,7 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * What it costs to have a record on disk with nothing of ours in it: one append of the bytes that a user wants written,
- * then fdatasync of the file that they were appended to, in a loop, by the calling thread.
- *
- * <p>One thread.
- */
+/** The cost of a synced record without Fencegate's code: one append, then fdatasync, in a loop. One thread. */
 final class SyncBaseline implements AutoCloseable {
     private final UnsafeBuffer message;
     private final RawQueue queue;
@@ -35,14 +30,7 @@ final class SyncBaseline implements AutoCloseable {
         void force(FileChannel file) throws IOException;
     }
 
-    /**
-     * An empty queue.
-     *
-     * @param directory of the queue, which does not exist yet
-     * @param messageLength bytes of a record, at least 8
-     * @param forcing that brings its file to disk
-     * @throws IOException if the queue's file cannot be opened
-     */
+    /** Creates a queue in a new directory, for records of at least 8 bytes. */
     SyncBaseline(final Path directory, final int messageLength, final Forcing forcing) throws IOException {
         message = new UnsafeBuffer(BufferUtil.allocateDirectAligned(messageLength, BitUtil.CACHE_LINE_LENGTH));
         this.forcing = forcing;
@@ -58,14 +46,7 @@ final class SyncBaseline implements AutoCloseable {
         }
     }
 
-    /**
-     * Measures.
-     *
-     * @param limit of the block
-     * @param stopped turns true when the user has had enough
-     * @return what the writes took
-     * @throws IOException if a sync fails
-     */
+    /** Measures one block, after a few writes that do not count. */
     SyncedBlock block(final Limit limit, final BooleanSupplier stopped) throws IOException {
         for (int i = 0; i < Limit.RUN_IN; i++) {
             write();
@@ -101,11 +82,10 @@ final class SyncBaseline implements AutoCloseable {
     }
 
     /**
-     * When a block of synced writes ends: a slow disk ends it early, because a client that is not heard for long is
-     * ended. Immutable.
+     * When a block of synced writes ends. The time limit keeps a slow disk from timing out the waiting client.
      *
-     * @param writes in a block, or of each writer in it
-     * @param nanos that it may take
+     * @param writes of each writer
+     * @param nanos the longest duration
      */
     record Limit(int writes, long nanos) {
         /** Writes of each writer before those that count: they wake up the threads. */

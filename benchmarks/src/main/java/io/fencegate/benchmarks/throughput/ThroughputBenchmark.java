@@ -27,17 +27,12 @@ import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
 
 /**
- * Writes a second, many under way at a time, beside records a second that a raw Chronicle queue takes.
+ * P3: pipelined IPC writes per second of one writer at a gateway in this process, against {@link AppendBaseline}. The
+ * writer keeps as many writes pending as a session may have, and checks every response.
  *
- * <p>The subject is one client thread with one writer, and the line of a gateway in the same process: every write is
- * offered, sent over IPC, checked against the fence, journaled with its head and checksum, answered, and the answer is
- * checked. As many are under way as a gateway lets a session have unanswered. The floor is one thread that appends
- * records built before, with the bytes of the user alone.
- *
- * <p>A block is a fixed count of writes, from the first offer to the last answer, behind a run-in that is answered and not
- * counted. Each block of either has an empty journal or queue of its own on the same disk, whose pages it touches first;
- * it is deleted before the next block, so that the disk holds one at a time. Starting and closing are not measured, and
- * what the disk still has to write when a block ends is not waited for, in neither.
+ * <p>A block is a fixed number of writes, from the first offer to the last response, after some that are not counted.
+ * Each block has a new journal or queue on the same disk, which is deleted before the next. Starting and closing are
+ * not measured, and neither system waits for the disk at the end.
  */
 public final class ThroughputBenchmark implements Benchmark {
     private static final String ID = "P3";
@@ -49,7 +44,6 @@ public final class ThroughputBenchmark implements Benchmark {
 
     private final DiskSpace diskSpace;
 
-    /** On the real disk. */
     public ThroughputBenchmark() {
         this(DiskSpace.ofSystem());
     }
@@ -119,7 +113,7 @@ public final class ThroughputBenchmark implements Benchmark {
         return new Spread(spread.median() * factor, spread.min() * factor, spread.max() * factor);
     }
 
-    /** One block of the gateway, of which nothing is left. */
+    /** Measures one block of the gateway, and deletes its journal. */
     static ThroughputBlock subject(
             final ThroughputGateway.Config config, final Size size, final Runnable pin, final BooleanSupplier stopped)
             throws IOException {
@@ -137,7 +131,7 @@ public final class ThroughputBenchmark implements Benchmark {
         }
     }
 
-    /** Writes until so many more are answered; fewer, but at least one, if it is stopped. */
+    /** Writes until so many more are acknowledged; fewer, but at least one, if it is stopped. */
     private static long pump(
             final ThroughputGateway gateway, final long writes, final ResponseTimeout timeout, final BooleanSupplier stopped) {
         final WriteStream stream = gateway.streams().get(0);
@@ -154,7 +148,7 @@ public final class ThroughputBenchmark implements Benchmark {
         return last - first;
     }
 
-    /** One block of the floor, of which nothing is left. */
+    /** Measures one block of the baseline, and deletes its queue. */
     static ThroughputBlock baseline(final Path directory, final Size size, final BooleanSupplier stopped) {
         try (AppendBaseline baseline = new AppendBaseline(directory, size.messageLength())) {
             return baseline.block(size.runIn(), size.writes(), stopped);
@@ -163,14 +157,7 @@ public final class ThroughputBenchmark implements Benchmark {
         }
     }
 
-    /**
-     * How much is measured with messages of one length. Immutable.
-     *
-     * @param messageLength bytes that a user wants written
-     * @param warmups blocks of each subject that are not counted
-     * @param blocks of each that are
-     * @param writes in a block
-     */
+    /** For one payload length: the rounds that are not counted, those that are, and the writes in a block. */
     record Size(int messageLength, int warmups, int blocks, int writes) {
         static List<Size> of(final Effort effort) {
             return switch (effort) {

@@ -24,14 +24,11 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * A gateway in this process with an empty journal, one client of it over IPC, and that client's streams of writes. Limits
- * of sessions and fences are those that a gateway has if nobody says otherwise.
- *
- * <p>Used by the client thread. The gateway's threads wait as in the {@code pinned} profile, except that the configuration
- * gives the event loop's idle strategy.
+ * A gateway in this process with an empty journal and default limits, one IPC client, and that client's streams of
+ * writes. Client thread.
  */
 final class ThroughputGateway implements AutoCloseable {
-    /** Writes that may be under way: what a gateway lets a session have unanswered. */
+    /** The most pending writes that the gateway allows a session. */
     static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
 
     private static final int RETRANSMIT_LENGTH = 16 << 20;
@@ -40,11 +37,7 @@ final class ThroughputGateway implements AutoCloseable {
     private final InProcessGateway gateway;
     private FencegateClient client;
 
-    /**
-     * Starts a gateway, connects the client, and opens the resources.
-     *
-     * @param config of all
-     */
+    /** Starts the gateway, connects the client, and opens the resources. */
     ThroughputGateway(final Config config) {
         gateway = new InProcessGateway(
                 config.aeronDirectory(),
@@ -67,10 +60,9 @@ final class ThroughputGateway implements AutoCloseable {
     }
 
     /**
-     * Starts a media driver in this process, whose threads sleep until they are woken, as in the shipped profiles. Over IPC it
-     * only cleans term buffers and moves the limits of publications. Buffers are touched before the first message.
-     *
-     * @return the driver, whose directory goes when it is closed
+     * Starts a media driver whose threads sleep until they are woken, as in the shipped profiles. Over IPC it only
+     * cleans term buffers and advances publication limits. Its buffers are touched beforehand, and deleted when it is
+     * closed.
      */
     static MediaDriver driver() {
         // For every Aeron client of this process that is made from now on.
@@ -86,22 +78,21 @@ final class ThroughputGateway implements AutoCloseable {
         return MediaDriver.launch(WakingDriver.configure(context, new LocalDriver(directory)));
     }
 
-    /** The streams. @return one for each writer */
     List<WriteStream> streams() {
         return streams;
     }
 
-    /** Syncs that answers waited for. @return since the start */
+    /** Returns the syncs that responses have waited for since the start. */
     long syncs() {
         return gateway.gateway().counters().get(GatewayCounter.SYNCS);
     }
 
-    /** Asked by whoever waits for an answer. @throws WrongResponseException if the gateway died */
+    /** Throws a {@link WrongResponseException} if the gateway has died. Call it while waiting for a response. */
     void checkAlive() {
         gateway.checkAlive();
     }
 
-    /** What was written is there: the gateway counted as many writes, and the last of each stream reads back. */
+    /** Checks that the gateway counted every acknowledged write, and that each stream's last one reads back. */
     void verify() {
         final long accepted = gateway.gateway().counters().answers(Verdict.ACCEPTED);
         final long acknowledged = streams.stream().mapToLong(WriteStream::acknowledged).sum();
@@ -111,7 +102,7 @@ final class ThroughputGateway implements AutoCloseable {
         streams.forEach(WriteStream::verifyLast);
     }
 
-    /** The line may run. @param open false: it gives its core away */
+    /** Lets the event loop run, or makes it give up its core. */
     void open(final boolean open) {
         gateway.open(open);
     }
@@ -124,14 +115,14 @@ final class ThroughputGateway implements AutoCloseable {
     }
 
     /**
-     * How a gateway is set up. Immutable.
+     * The configuration of a gateway.
      *
      * @param aeronDirectory of the media driver
      * @param directory of the journal, which does not exist yet
-     * @param durability that an accepted write has when it is answered
-     * @param writers each with a resource of its own
-     * @param messageLength bytes of each write
-     * @param idling of the line, and of the client
+     * @param durability of an acknowledged write
+     * @param writers each with its own resource
+     * @param messageLength the bytes of each write
+     * @param idling of the event loop and the client
      */
     record Config(
             String aeronDirectory,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rigs run from their begin to their end, tell what they should, stop when they are told to, and leave nothing. */
+/** The benchmarks run from their begin to their end, tell what they should, stop when they are told to, and leave nothing. */
 @Tag("system")
 class LatencyBenchmarksTest {
     @TempDir

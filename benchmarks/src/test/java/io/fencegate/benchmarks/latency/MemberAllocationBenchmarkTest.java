@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rig runs and counts. A smoke run is too short for the JIT compiler, so no byte count is asserted. */
+/** The benchmark runs and counts. A smoke run is too short for the JIT compiler, so no byte count is asserted. */
 @Tag("system")
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class MemberAllocationBenchmarkTest {

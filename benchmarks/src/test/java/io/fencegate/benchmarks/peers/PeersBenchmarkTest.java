@@ -21,7 +21,7 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rig of the peers: what it says of those that are not there, and how its table looks. */
+/** The benchmark of the peers: what it says of those that are not there, and how its table looks. */
 class PeersBenchmarkTest {
     @Test
     void aPeerThatIsNotInstalledIsSkippedAloud(@TempDir final Path directory) throws Exception {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Floor and product read the same records to the end, and neither takes a damaged or another journal for it. */
+/** Baseline and product read the same records to the end, and neither takes a damaged or another journal for it. */
 class ReplayTest {
     private static final int RESOURCES = 10;
     private static final long WRITES = 1_000;

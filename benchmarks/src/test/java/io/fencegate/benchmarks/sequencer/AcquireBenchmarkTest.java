@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The parts of {@link AcquireBenchmark} on a sequencer of one node: right answers are counted, wrong ones end the run. */
+/** The parts of {@link AcquireBenchmark} on a sequencer of one node: right responses are counted, wrong ones end the run. */
 @Tag("system")
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class AcquireBenchmarkTest {

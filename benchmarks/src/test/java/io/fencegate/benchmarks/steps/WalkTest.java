@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Floor and check take the same way through as many lines, and visit every one of them. */
+/** Baseline and check take the same way through as many lines, and visit every one of them. */
 class WalkTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 1000})

@@ -17,7 +17,7 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The floors really do what they say they do: every byte is in the queue, and every record is followed by a sync. */
+/** The baselines really do what they say they do: every byte is in the queue, and every record is followed by a sync. */
 class BaselinesTest {
     private static final int LENGTH = 64;
 
@@ -69,7 +69,7 @@ class BaselinesTest {
         assertEquals(20, flow.latencies().getTotalCount());
         assertEquals(Limit.RUN_IN + 20, recordsAtForce.size());
         for (int i = 0; i < recordsAtForce.size(); i++) {
-            // One more was written when the floor was made.
+            // One more was written when the baseline was made.
             assertEquals(i + 2, recordsAtForce.get(i), "records when sync " + i + " began");
         }
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rigs of throughput and of disk tell only of what ran, refuse a disk without room, and leave nothing. */
+/** The benchmarks of throughput and of disk tell only of what ran, refuse a disk without room, and leave nothing. */
 @Tag("system")
 @Timeout(60)
 class ThroughputBenchmarksTest {

@@ -8,15 +8,13 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Closed loop: each writer sends a message when the answer to its last one has come, and not before; a latency is counted
- * from the first try to send. A subject that stalls is asked less: what it does to those who would have come meanwhile,
- * only {@link OpenLoop} sees.
+ * A closed loop: each writer sends a message when its last one has a response. Latency counts from the first attempt to
+ * send. A system that stalls gets fewer messages, so only {@link OpenLoop} shows the full effect of a stall.
  *
- * <p>One thread is the client of all writers, in turn; what it does for one of them delays the others. Does not allocate
- * in {@link #run}.
+ * <p>One thread drives all writers, so its work for one delays the others. {@link #run} does not allocate.
  */
 public final class ClosedLoop {
-    /** Messages at the begin of a block that are checked and not counted: they pay for waking up the other threads. */
+    /** The first messages of a block, which wake the other threads. They are checked but not counted. */
     public static final int AWAKENING = 100;
 
     private final SystemUnderTest.Responses onResponse = this::onResponse;
@@ -29,35 +27,17 @@ public final class ClosedLoop {
     private long startNs;
     private long endNs;
 
-    /**
-     * A loop by the system's clock.
-     *
-     * @param idle what the client does while nothing comes
-     * @param stopped turns true when the run shall end
-     */
+    /** Creates a loop on the system clock. It idles while no response arrives, and ends early when stopped. */
     public ClosedLoop(final IdleStrategy idle, final BooleanSupplier stopped) {
         this(SystemNanoClock.INSTANCE, idle, stopped);
     }
 
-    /**
-     * A loop.
-     *
-     * @param clock that only rises
-     * @param idle what the client does while nothing comes
-     * @param stopped turns true when the run shall end
-     */
+    /** Creates a loop on a monotonic clock. */
     public ClosedLoop(final NanoClock clock, final IdleStrategy idle, final BooleanSupplier stopped) {
         recording = new Recording(clock, idle, stopped);
     }
 
-    /**
-     * One block of messages: wakes the subject, lets it sleep again, and counts what lies between.
-     *
-     * @param subject to measure, paused
-     * @param messagesMax to count, of all writers together
-     * @param durationNs longest time, for a subject that is so slow that it would take the rest of the day
-     * @return what the loop saw
-     */
+    /** Resumes a paused system, measures one block with the limits of {@link #run}, and pauses it again. */
     public LoopResult block(final SystemUnderTest subject, final long messagesMax, final long durationNs) {
         subject.resume();
         run(subject, Math.min(messagesMax, AWAKENING), durationNs);
@@ -67,12 +47,9 @@ public final class ClosedLoop {
     }
 
     /**
-     * Sends and waits until so many messages were sent or the time is over, and all are answered.
+     * Sends until all writers together have sent so many messages or the time is up, and awaits the responses.
      *
-     * @param subject to measure, awake
-     * @param messagesMax of all writers together
-     * @param durationNs longest time
-     * @throws io.fencegate.benchmarks.run.WrongResponseException if an answer is wrong, or none comes for a minute
+     * @throws WrongResponseException if a response is wrong, or none arrives for a minute
      */
     public void run(final SystemUnderTest subject, final long messagesMax, final long durationNs) {
         begin(subject.writers());
@@ -128,7 +105,7 @@ public final class ClosedLoop {
         acknowledged++;
     }
 
-    /** What the last run saw. @return a copy */
+    /** Returns a copy of the last run's result. */
     public LoopResult result() {
         return new LoopResult(recording.histogram(), sent, endNs - startNs, 0, !recording.isStopped());
     }

@@ -5,12 +5,12 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a loop saw.
+ * The result of a loop.
  *
- * @param histogram of the latencies in nanoseconds; not shared with the loop
- * @param sent messages, each of which was answered rightly
- * @param sendingNs from the first message that should be sent to the last one that was, and one interval more
- * @param behindMaxNs the longest that a message was sent later than it should; 0 in a closed loop
+ * @param histogram the latencies in nanoseconds; not shared with the loop
+ * @param sent the number of messages, each of which had a correct response
+ * @param sendingNs from when the first message was due to when the last was sent, plus one interval
+ * @param behindMaxNs the longest delay in sending a due message; 0 in a closed loop
  * @param isComplete false if the loop was stopped
  */
 public record LoopResult(Histogram histogram, long sent, long sendingNs, long behindMaxNs, boolean isComplete) {
@@ -23,18 +23,15 @@ public record LoopResult(Histogram histogram, long sent, long sendingNs, long be
     /** How late a message may be sent before the rate counts as missed, in nanoseconds. */
     public static final long BEHIND_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Messages a second. @return 0 if none was sent */
+    /** Returns the messages per second, or 0 if none was sent. */
     public double rate() {
         return sendingNs == 0 ? 0 : sent * 1e9 / sendingNs;
     }
 
     /**
-     * Why these are not the latencies at a stated rate, though each of them is counted from the time at which its
-     * message should have been sent: the sender reached less than {@link #RATE_SHARE_MIN} of it and was more than
-     * {@link #BEHIND_AT_END_MAX_NS} late at its end, or it was more than {@link #BEHIND_MAX_NS} late at any time.
-     *
-     * @param stated messages a second
-     * @return a sentence; empty if the rate was held
+     * Returns why a stated rate counts as missed, or an empty string. It is missed if the sender reached less than
+     * {@link #RATE_SHARE_MIN} of it and ended more than {@link #BEHIND_AT_END_MAX_NS} late, or was more than {@link
+     * #BEHIND_MAX_NS} late at any time.
      */
     public String missed(final double stated) {
         final double behindAtEndNs = sendingNs - sent * 1e9 / stated;

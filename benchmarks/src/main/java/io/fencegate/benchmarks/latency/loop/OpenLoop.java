@@ -9,20 +9,16 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Open loop at a stated rate: message {@code i} should be sent {@code i / rate} seconds after the start, whatever became
- * of those before it, and its latency is counted from then on, whenever it really was sent. So a subject that stalls is
- * charged for every message that should have been sent meanwhile, also for those that it, or a full window, or this very
- * thread kept from being sent.
+ * An open loop: message {@code i} is due {@code i / rate} seconds after the start, and its latency counts from then. A
+ * stall is so charged to every message that was due meanwhile, including those that a full window or this thread
+ * delayed.
  *
- * <p>The writers take turns, message by message; each is pipelined: it does not wait for an answer. Where one of them
- * cannot take its message the others wait behind it, and their waiting is counted too.
- *
- * <p>One thread sends for all writers and hears all answers: messages that are due come before answers, but at most
- * {@link #BURST_MAX} at a time, so that catching up does not keep answers from being heard. Does not allocate in
- * {@link #run}.
+ * <p>The writers take turns message by message, without waiting for responses. If one cannot take its message, the
+ * others wait, and that counts too. One thread drives them all. It sends due messages first, but at most {@link
+ * #BURST_MAX} between two polls. {@link #run} does not allocate.
  */
 public final class OpenLoop {
-    /** Messages that are sent before answers are looked for. */
+    /** The most messages that are sent between two polls. */
     public static final int BURST_MAX = 16;
 
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -37,25 +33,12 @@ public final class OpenLoop {
     private long lastSentNs;
     private long behindMaxNs;
 
-    /**
-     * A loop by the system's clock.
-     *
-     * @param rate messages a second, of all writers together
-     * @param idle what the client does while nothing comes and nothing is due
-     * @param stopped turns true when the run shall end
-     */
+    /** Creates a loop on the system clock. The rate is the messages per second of all writers together. */
     public OpenLoop(final double rate, final IdleStrategy idle, final BooleanSupplier stopped) {
         this(rate, SystemNanoClock.INSTANCE, idle, stopped);
     }
 
-    /**
-     * A loop.
-     *
-     * @param rate messages a second, of all writers together
-     * @param clock that only rises
-     * @param idle what the client does while nothing comes and nothing is due
-     * @param stopped turns true when the run shall end
-     */
+    /** Creates a loop on a monotonic clock. */
     public OpenLoop(final double rate, final NanoClock clock, final IdleStrategy idle, final BooleanSupplier stopped) {
         if (!(rate > 0)) {
             throw new IllegalArgumentException("invalid rate: rate=" + rate);
@@ -65,11 +48,9 @@ public final class OpenLoop {
     }
 
     /**
-     * Sends for so long, and waits until all are answered.
+     * Sends the messages that are due in this time, at least one, and awaits the responses.
      *
-     * @param subject to measure, awake
-     * @param durationNs in which messages should be sent; at least one is
-     * @throws WrongResponseException if an answer is wrong, or none comes for a minute
+     * @throws WrongResponseException if a response is wrong, or none arrives for a minute
      */
     public void run(final SystemUnderTest subject, final long durationNs) {
         final long messages = Math.max(1, (long) (durationNs * rate / NANOS_PER_SECOND));
@@ -120,7 +101,7 @@ public final class OpenLoop {
     }
 
     private void onResponse(final int writer) {
-        // A writer's own answers come in order: this one is the answer to its oldest message without one.
+        // A writer's own responses come in order: this one is the response to its oldest message without one.
         final long message = acknowledgedOf[writer] * acknowledgedOf.length + writer;
         if (message >= sent) {
             throw new WrongResponseException(
@@ -131,7 +112,7 @@ public final class OpenLoop {
         recording.acknowledged(dueNs(message));
     }
 
-    /** What the last run saw. @return a copy */
+    /** Returns a copy of the last run's result. */
     public LoopResult result() {
         final long sendingNs = sent == 0 ? 0 : lastSentNs - startNs + (long) (NANOS_PER_SECOND / rate);
         return new LoopResult(recording.histogram(), sent, sendingNs, behindMaxNs, !recording.isStopped());

@@ -8,12 +8,7 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
-/**
- * What both loops have in common: the clock, the histogram, when to give up, and when to stop. Does not allocate while it
- * records.
- *
- * <p>One thread.
- */
+/** What both loops share: the clock, the histogram, the timeout and the stop check. Recording does not allocate. */
 final class Recording {
     static final long SILENCE_MAX_NS = WriteStream.TIMEOUT_NS;
 
@@ -49,13 +44,13 @@ final class Recording {
         return nowNs;
     }
 
-    /** An answer came to a message that was, or should have been, sent then. */
+    /** Records the response to a message that was sent, or due, at this time. */
     void acknowledged(final long sinceNs) {
         heardNs = now();
         histogram.recordValue(heardNs - sinceNs);
     }
 
-    /** At the end of each turn. */
+    /** Call it at the end of each duty cycle. */
     void idle(final int workCount, final long sent, final long unanswered) {
         if (workCount > 0) {
             idle.reset();

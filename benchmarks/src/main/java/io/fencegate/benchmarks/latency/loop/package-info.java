@@ -1,2 +1,2 @@
-/** The loops that measure a round trip: closed and open, over any subject and by any clock. */
+/** The closed and the open loop, for any system under test and any clock. */
 package io.fencegate.benchmarks.latency.loop;

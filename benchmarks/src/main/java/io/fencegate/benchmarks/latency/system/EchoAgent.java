@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
 /**
- * The other thread of the floor: appends each message to a Chronicle queue, raw, and sends it back. It owns the queue,
+ * The baseline's server thread. It appends each message to a raw Chronicle queue, and sends it back. It owns the queue,
  * because Chronicle binds an appender to its thread.
  */
 final class EchoAgent implements Agent {

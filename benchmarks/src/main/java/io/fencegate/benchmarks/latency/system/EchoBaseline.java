@@ -14,15 +14,12 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 
 /**
- * What a write costs with nothing of ours in it: a message over Aeron (IPC or UDP, as the driver is for) to another
- * thread, one raw append of its bytes to a Chronicle queue there, and the same bytes back. The number of the message
- * stands in its first and last eight bytes, as in what the gateway's client writes, and its answer must bear it.
+ * The cost of a write without Fencegate's code: a message over Aeron to another thread, one raw append to a Chronicle
+ * queue there, and the same bytes back. It has no session, checksum or fence table. Its queue is mapped, indexed and
+ * rolled as the journal is.
  *
- * <p>Its answer bears the whole message, the gateway's only what became of it, in about as many bytes as the message that
- * is compared has, 64. With much longer messages this would not be a floor any more; one longer than the MTU is none for
- * it. Its queue is mapped, indexed and rolled as the gateway's journal is. It has no session, no checksum, no table.
- *
- * <p>Client thread, but for {@link EchoAgent}.
+ * <p>The echo has the whole message, where the gateway's response has a fixed length of about 64 bytes. So this is no
+ * baseline for much longer messages. Client thread, except for {@link EchoAgent}.
  */
 public final class EchoBaseline implements SystemUnderTest {
     /** The name of the echoing thread. */
@@ -35,11 +32,7 @@ public final class EchoBaseline implements SystemUnderTest {
     private PingClient client;
     private AgentRunner echo;
 
-    /**
-     * Starts the echoing thread.
-     *
-     * @param config of the subjects
-     */
+    /** Starts the echoing thread. */
     public EchoBaseline(final SystemConfig config) {
         gate = new GatedIdleStrategy(config.idling().strategy());
         driver = config.driver();

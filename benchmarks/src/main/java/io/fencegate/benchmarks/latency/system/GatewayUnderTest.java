@@ -16,15 +16,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * What a write costs with Fencegate in it: offered by a client, checked against the fence, journaled, and answered. Each
- * writer is a client of its own, with a session and a resource of its own; one thread is the client of all, and polls
- * them in turn.
- *
- * <p>No sequencer takes part: without a key a gateway trusts whoever shows a grant.
- *
- * <p>Client thread, but for the gateway's own threads. The line idles as the floor's echoing thread does; the agent that
- * admits sleeps a millisecond between looks; so does the one that syncs, unless answers wait for syncs: then it backs off
- * as in a gateway whose line has a core of its own.
+ * A gateway in this JVM, and its writers. Each writer is a client with its own session and resource, and one thread
+ * polls them all. No sequencer takes part, because a gateway without a seal key accepts any grant. The event loop idles
+ * as the baseline's echoing thread does.
  */
 public final class GatewayUnderTest implements SystemUnderTest {
     private static final String RESOURCE = "benchmarks/";
@@ -36,11 +30,7 @@ public final class GatewayUnderTest implements SystemUnderTest {
     private final InProcessGateway gateway;
     private Responses responses;
 
-    /**
-     * Starts a gateway, connects the clients, and opens their resources.
-     *
-     * @param config of the subjects
-     */
+    /** Starts the gateway, connects the clients, and opens their resources. */
     public GatewayUnderTest(final SystemConfig config) {
         this.config = config;
         endpoints = config.driver().transport() == Transport.IPC ? Endpoints.ipc() : FreeEndpoints.ofGateway();
@@ -75,29 +65,27 @@ public final class GatewayUnderTest implements SystemUnderTest {
         }
     }
 
-    /** Channel on which clients reach the gateway. @return as the client library takes it */
+    /** Returns the channel on which clients reach the gateway. */
     public String channel() {
         return endpoints.isIpc()
                 ? Endpoints.IPC_REQUESTS
                 : "aeron:udp?endpoint=" + endpoints.udpRequests() + "|control=" + endpoints.udpAnswers();
     }
 
-    /** How a client reaches the gateway. @return the configuration of its own clients */
+    /** Returns the configuration of its clients. */
     public ClientConfig client() {
         return WriteStream.pauseTolerant(config.driver().aeronDirectory(), channel());
     }
 
-    /** What its first writer writes to. @return the resource's name */
+    /** Returns the first writer's resource. */
     public String resource() {
         return RESOURCE + 0;
     }
 
-    /** Where its journal lies. @return the directory */
     public Path journal() {
         return config.directory().resolve("gateway");
     }
 
-    /** The gateway itself. @return running */
     public Gateway gateway() {
         return gateway.gateway();
     }

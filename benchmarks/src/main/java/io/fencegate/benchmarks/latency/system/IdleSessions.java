@@ -12,11 +12,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
 /**
- * Sessions with a gateway that were welcomed and ask for nothing: each one the client library's own, with two streams and
- * a place at the gateway. All share one Aeron client, because a thousand of those would be a thousand threads that have
- * nothing to do with the gateway. They say nothing either: the gateway has to be patient with silent sessions.
- *
- * <p>One thread, while the gateway's line is awake.
+ * Established gateway sessions of the client library that send nothing, not even keep-alives. They share one Aeron
+ * client, because a thousand clients would add a thousand threads. One thread, while the event loop is awake.
  */
 public final class IdleSessions implements AutoCloseable {
     private static final int STARTED_MAX = 32;
@@ -27,14 +24,7 @@ public final class IdleSessions implements AutoCloseable {
     private final List<GatewaySession> sessions = new ArrayList<>();
     private final Aeron aeron;
 
-    /**
-     * Begins sessions and waits until each of them was welcomed.
-     *
-     * @param gateway that listens on shared memory
-     * @param driver of the gateway
-     * @param count of sessions
-     * @param stopped turns true when the user has had enough: then there are fewer
-     */
+    /** Begins IPC sessions, and waits until the gateway has welcomed each, or the run is stopped. */
     public IdleSessions(
             final GatewayUnderTest gateway, final LatencyDriver driver, final int count, final BooleanSupplier stopped) {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()));
@@ -75,11 +65,7 @@ public final class IdleSessions implements AutoCloseable {
         return welcomed;
     }
 
-    /**
-     * Looks after each of them, which also keeps it alive, and counts.
-     *
-     * @return how many are welcomed and not lost
-     */
+    /** Polls each session, which also keeps it alive, and returns the number of active ones. */
     public int alive() {
         int alive = 0;
         for (final GatewaySession session : sessions) {

@@ -11,19 +11,17 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 /**
- * The media driver of both subjects, in this process.
+ * The media driver of a gateway and its baseline, in this process.
  *
- * <p>Over IPC it has one thread that sleeps between bursts, because it is not on the path of a message; it only moves the
- * limit of the publications on. Half a term buffer takes what is sent while it sleeps.
+ * <p>Over IPC it is not on a message's path, and only advances publication limits. Its one thread sleeps between
+ * bursts, while half a term buffer takes the messages.
  *
- * <p>Over UDP it is on the path four times for each round trip, and one that sleeps would be all that is measured. It has
- * no thread then, but works in the client's: whenever the client looks for answers, the driver sends and receives first,
- * for both sides. So two threads spin, the client's and the other one of the subject, and two cores suffice. Until the
- * client takes it over, and when subjects close, a thread of its own drives it. A deployed driver has threads of its own:
- * its hand-overs between cores are not in these figures, neither in the subject's nor in the floor's.
+ * <p>Over UDP it is on the path four times in a round trip, so its sleeps would dominate the figures. The client thread
+ * therefore runs it before each poll, for both sides, and two cores suffice. A helper thread runs it before the client
+ * takes it over, and during closing. The hand-offs to a deployed driver's threads are in neither system's figures.
  *
- * <p>Unless it is {@link #sparse}, all streams have term buffers of one length, taken and touched before the first
- * message: else the first pass through them measures page faults, and a longer buffer has more of them.
+ * <p>Unless it is {@link #sparse}, all term buffers have one length and are touched beforehand. Otherwise the first
+ * pass through them would measure page faults.
  */
 public final class LatencyDriver implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
@@ -38,7 +36,7 @@ public final class LatencyDriver implements AutoCloseable {
 
     private LatencyDriver(final Transport transport, final boolean isSparse) {
         this.transport = transport;
-        // For every Aeron client of this process that is made from now on, also for those that subjects make
+        // For every Aeron client of this process that is made from now on, also for those that systems make
         // themselves.
         System.setProperty(Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME, Boolean.toString(!isSparse));
         driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
@@ -53,22 +51,14 @@ public final class LatencyDriver implements AutoCloseable {
         giveBack();
     }
 
-    /**
-     * Starts a driver in a directory of its own, which goes when it is closed.
-     *
-     * @param transport of the messages
-     * @return the driver
-     */
+    /** Starts a driver in its own directory, which is deleted when it is closed. */
     public static LatencyDriver launch(final Transport transport) {
         return new LatencyDriver(transport, false);
     }
 
     /**
-     * Starts a driver whose term buffers take memory only as they are written to, for subjects with so many streams that
-     * they could not all be taken at once. Warm-up has to pass through those that are measured.
-     *
-     * @param transport of the messages
-     * @return the driver
+     * Starts a driver whose term buffers take memory only as they are written, for very many streams. The warm-up must
+     * pass through those that are measured.
      */
     public static LatencyDriver sparse(final Transport transport) {
         return new LatencyDriver(transport, true);
@@ -82,7 +72,7 @@ public final class LatencyDriver implements AutoCloseable {
         }
     }
 
-    /** The calling thread, and no other, lets the driver work from now on, if it has no thread of its own. */
+    /** From now on only the calling thread runs a driver that has no thread. */
     public void take() {
         isTaken = true;
         if (starter != null) {
@@ -96,7 +86,7 @@ public final class LatencyDriver implements AutoCloseable {
         }
     }
 
-    /** A thread of its own lets the driver work again, so that subjects can be closed, which waits for its answers. */
+    /** Lets a helper thread run the driver again, because closing a client waits for it. */
     void giveBack() {
         if (invoker != null && starter == null) {
             isTaken = false;
@@ -106,22 +96,19 @@ public final class LatencyDriver implements AutoCloseable {
         }
     }
 
-    /** Lets the driver work, if it has no thread of its own. @return work done */
+    /** Runs a driver that has no thread, and returns the work count. */
     int doWork() {
         return invoker == null ? 0 : invoker.invoke();
     }
 
-    /** How messages travel. @return the transport */
     public Transport transport() {
         return transport;
     }
 
-    /** Where it keeps its buffers. @return the directory */
     public String aeronDirectory() {
         return driver.aeronDirectoryName();
     }
 
-    /** Where it keeps its buffers. @return the directory */
     public Path directory() {
         return Path.of(driver.aeronDirectoryName());
     }

@@ -26,12 +26,7 @@ public final class LocalMembers implements AutoCloseable {
     private final List<MemberAddress> addresses = new ArrayList<>();
     private volatile String failure;
 
-    /**
-     * Starts the members, and waits until all have joined and one leads.
-     *
-     * @param directory for their logs and journals
-     * @param buffers for their media drivers
-     */
+    /** Starts the members with their media drivers in {@code buffers}, and waits until all are ready and one leads. */
     public LocalMembers(final Path directory, final Path buffers) {
         while (addresses.size() < MEMBERS) {
             addresses.add(MemberConfig.address("localhost", PortFinder.inARow("localhost", MemberConfig.PORTS)));

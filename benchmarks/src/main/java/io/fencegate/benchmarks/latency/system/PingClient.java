@@ -34,14 +34,7 @@ public final class PingClient implements SystemUnderTest {
     private long sent;
     private long acknowledged;
 
-    /**
-     * Connects to an echo that has added its streams.
-     *
-     * @param aeron the caller closes it, and with it this subject's streams
-     * @param pingChannel of the messages
-     * @param pongChannel of their echoes
-     * @param messageLength bytes of each message, at least 16
-     */
+    /** Connects to an echo that has added its streams. The caller closes {@code aeron}, and with it the streams. */
     public PingClient(final Aeron aeron, final String pingChannel, final String pongChannel, final int messageLength) {
         ping = new UnsafeBuffer(BufferUtil.allocateDirectAligned(messageLength, CACHE_LINE_LENGTH));
         pongs = aeron.addSubscription(pongChannel, EchoServer.PONG_STREAM);

@@ -7,15 +7,15 @@ import io.fencegate.storage.session.SessionLimits;
 import java.nio.file.Path;
 
 /**
- * What subjects that are measured side by side have in common, and what only the gateway needs. Immutable.
+ * The configuration that a gateway and its baseline share, and what only the gateway needs. Immutable.
  *
- * @param driver that all use
+ * @param driver that both use
  * @param directory that holds the journal of each
- * @param messageLength bytes that a user wants to have written, at least 16
- * @param idling of the client's thread and of the other one of the subject
- * @param writers each with a session of its own; the floor has one
- * @param durability of the gateway's writes; the floor appends and does not sync
- * @param sessions what the gateway allows
+ * @param messageLength the payload's bytes, at least 16
+ * @param idling of the client thread and the server thread
+ * @param writers each with its own session; the baseline has one
+ * @param durability of the gateway's writes; the baseline does not sync
+ * @param sessions the gateway's limits
  * @param segmentLength of the gateway's journal, in bytes
  */
 public record SystemConfig(
@@ -27,7 +27,7 @@ public record SystemConfig(
         Durability durability,
         SessionLimits sessions,
         long segmentLength) {
-    /** Bytes of a journal mapped at a time, in all subjects. */
+    /** Bytes of a journal mapped at a time, in all systems. */
     public static final long JOURNAL_BLOCK_LENGTH = 256L << 20;
 
     /** Checks the limits. */
@@ -41,15 +41,7 @@ public record SystemConfig(
         }
     }
 
-    /**
-     * One writer, answered from the page cache.
-     *
-     * @param driver that all use
-     * @param directory that holds the journal of each
-     * @param messageLength bytes that a user wants to have written, at least 16
-     * @param idling of the client's thread and of the other one of the subject
-     * @return the configuration
-     */
+    /** Returns the configuration for one writer and {@code process} durability. */
     public static SystemConfig of(
             final LatencyDriver driver, final Path directory, final int messageLength, final Idling idling) {
         return new SystemConfig(
@@ -63,17 +55,14 @@ public record SystemConfig(
                 JournalConfig.SEGMENT_LENGTH_DEFAULT);
     }
 
-    /** The same with other writers. @param count of them @param level that their answers wait for @return a copy */
     public SystemConfig withWriters(final int count, final Durability level) {
         return new SystemConfig(driver, directory, messageLength, idling, count, level, sessions, segmentLength);
     }
 
-    /** The same with other limits. @param limits of sessions @return a copy */
     public SystemConfig withSessions(final SessionLimits limits) {
         return new SystemConfig(driver, directory, messageLength, idling, writers, durability, limits, segmentLength);
     }
 
-    /** The same with other segments. @param length of them in bytes @return a copy */
     public SystemConfig withSegments(final long length) {
         return new SystemConfig(driver, directory, messageLength, idling, writers, durability, sessions, length);
     }

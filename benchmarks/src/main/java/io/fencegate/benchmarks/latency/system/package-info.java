@@ -1,2 +1,2 @@
-/** What is measured: the gateway with its clients, and what its parts cost, on the same driver, threads and disk. */
+/** The systems whose round trip is measured: a gateway and its baseline, on the same driver and disk. */
 package io.fencegate.benchmarks.latency.system;

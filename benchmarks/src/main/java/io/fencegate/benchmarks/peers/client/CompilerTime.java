@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The CPU time of the JIT compiler threads of a subject's servers and clients, from {@code /proc}. One thread. */
+/** The CPU time of the JIT compiler threads of a system's servers and clients, from {@code /proc}. One thread. */
 public final class CompilerTime {
     private final List<Path> processes;
     private final Map<Path, Long> threadNs = new HashMap<>();
 
-    /** Watches a subject's processes. */
+    /** Watches a system's processes. */
     public CompilerTime(final MeasuredSystem subject) {
         processes = Stream.concat(
                         subject.servers().stream(), subject.loads().stream().map(LoadProcess::handle))

@@ -34,11 +34,7 @@ public final class ConnectionPeer implements Peer {
         this.url = url;
     }
 
-    /**
-     * Serves load commands.
-     *
-     * @param args the server's endpoints file, and a connection string
-     */
+    /** Serves load commands. The arguments are the server's endpoints file and a connection string. */
     public static void main(final String[] args) throws Exception {
         PeerLoad.serveProcess(new ConnectionPeer(Path.of(args[0]).getParent(), args[1]));
     }

@@ -40,10 +40,8 @@ public final class FencegatePeer implements Peer {
     }
 
     /**
-     * Serves as the load of a Fencegate.
-     *
-     * @param args the server's endpoints file, and the gateway's channel; over UDP this process has its own media driver
-     * @throws Exception if it fails
+     * Serves load commands. The arguments are the server's endpoints file and the gateway's channel. Over UDP, this
+     * process has its own media driver.
      */
     public static void main(final String[] args) throws Exception {
         PeerLoad.serveProcess(new FencegatePeer(Path.of(args[0]), args[1]));

@@ -17,9 +17,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process in which a peer's clients run, with the peer's libraries and nothing of ours but the load: told what to do
- * line by line, {@link io.fencegate.benchmarks.peers.load.PeerLoad} answers. It ends with this process, whatever happens
- * to it, because its input ends. One thread.
+ * The process in which a system's clients run. It takes the commands of {@link
+ * io.fencegate.benchmarks.peers.load.PeerLoad}, and exits when its input ends, so it never outlives this process. One
+ * thread.
  */
 public final class LoadProcess implements AutoCloseable {
     private static final long ANSWER_DEADLINE_MS = TimeUnit.SECONDS.toMillis(180);
@@ -30,13 +30,7 @@ public final class LoadProcess implements AutoCloseable {
     private final PrintStream commands;
     private final BlockingQueue<String> responses = new ArrayBlockingQueue<>(16);
 
-    /**
-     * Starts it.
-     *
-     * @param command a program that speaks the lines of the load
-     * @param directory where {@code load.log} keeps what it says besides
-     * @throws IOException if it cannot be started
-     */
+    /** Starts a command in a directory, where {@code load.log} has its standard error. */
     public LoadProcess(final List<String> command, final Path directory) throws IOException {
         process = new ProcessBuilder(Programs.apart(command))
                 .directory(directory.toFile())
@@ -64,12 +58,10 @@ public final class LoadProcess implements AutoCloseable {
     }
 
     /**
-     * Has something done.
+     * Sends a command, and returns its result.
      *
-     * @param command one line
-     * @return what it answered
-     * @throws WrongResponseException if the peer gave a wrong answer
-     * @throws IOException if it failed, or did not answer in time
+     * @throws WrongResponseException if the system gave a wrong response
+     * @throws IOException if the command failed or timed out
      */
     public String call(final String command) throws IOException {
         commands.println(command);
@@ -96,15 +88,7 @@ public final class LoadProcess implements AutoCloseable {
         return answer.substring("ok".length()).strip();
     }
 
-    /**
-     * Has one block measured.
-     *
-     * @param command one that responds with a block, such as {@code write}
-     * @param durationNs how long, to the millisecond
-     * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
-     * @return the block
-     * @throws IOException if it failed
-     */
+    /** Measures one block, with the arguments of {@link MeasuredSystem#measure}. */
     public Block block(final String command, final long durationNs, final int rate) throws IOException {
         return block(List.of(this), command, durationNs, rate);
     }
@@ -121,7 +105,6 @@ public final class LoadProcess implements AutoCloseable {
         return Block.together(blocks);
     }
 
-    /** The process. @return for its CPU time */
     public ProcessHandle handle() {
         return process.toHandle();
     }

@@ -32,10 +32,8 @@ public record MeasuredSystem(String name, List<ProcessHandle> servers, List<Load
      * Measures one block.
      *
      * @param command one that responds with a block, such as {@code write}
-     * @param durationNs how long
-     * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
-     * @return the sample
-     * @throws IOException if the load failed
+     * @param durationNs its length, to the millisecond
+     * @param rate writes per second of each writer, or 0 for back to back; for {@code pipeline}, the window
      */
     public Sample measure(final String command, final long durationNs, final int rate) throws IOException {
         final List<ProcessHandle> family = servers.stream()

@@ -25,12 +25,7 @@ public final class MembersPeer implements Peer {
         channel = MemberConfig.clientChannel(ServerGroup.addresses(ports));
     }
 
-    /**
-     * Serves load commands.
-     *
-     * @param args each member's first port, separated by commas
-     * @throws Exception if it fails
-     */
+    /** Serves load commands. The argument has each member's first port, separated by commas. */
     public static void main(final String[] args) throws Exception {
         PeerLoad.serveProcess(new MembersPeer(args[0]));
     }

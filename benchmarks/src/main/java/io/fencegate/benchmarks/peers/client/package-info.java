@@ -1,2 +1,2 @@
-/** What is measured in turns: the writers of a peer, in a process of their own, and the writers of a gateway of ours. */
+/** The client processes of a comparison, and their adapters for Fencegate and the echoing cluster. */
 package io.fencegate.benchmarks.peers.client;

@@ -20,7 +20,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param name by which it is chosen
  * @param load what the clients do
- * @param durability of every subject
+ * @param durability of every system
  * @param variant how the processes are started
  * @param targets one row each, for every profile and peer
  */

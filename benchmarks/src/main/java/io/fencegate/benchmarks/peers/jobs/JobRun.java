@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Warms up the running subjects of one job, and measures them in turns. One thread.
+ * Warms up the running systems of one job, and measures them in turns. One thread.
  *
- * @param run of the rig
+ * @param run of the benchmark
  * @param size how much is measured
  * @param job what the clients do
  * @param server Fencegate's
@@ -25,9 +25,9 @@ import java.util.concurrent.Callable;
  */
 record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<MeasuredSystem> subjects) {
     /**
-     * What one start of a subject yielded.
+     * What one start of a system yielded.
      *
-     * @param name of the subject
+     * @param name of the system
      * @param version of its server
      * @param warmUp how it was warmed up
      * @param samples one of each round
@@ -42,7 +42,7 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Meas
         return testbed.startClients("Fencegate", server, ConnectionPeer.class, url, processes);
     }
 
-    /** Returns one result for each subject. It has fewer samples if the run was stopped. */
+    /** Returns one result for each system. It has fewer samples if the run was stopped. */
     List<Result> measure() throws Exception {
         final List<String> versions = new ArrayList<>();
         for (final MeasuredSystem subject : subjects) {

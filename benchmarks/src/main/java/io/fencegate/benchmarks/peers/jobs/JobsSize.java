@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param transports of Fencegate's clients
  * @param blocks the peers, the payload length, and the number and length of the blocks that are counted
  * @param starts how often all processes of a job are started; 0 for each job's default
- * @param warmUpMax the longest warm-up of one subject
+ * @param warmUpMax the longest warm-up of one system
  */
 public record JobsSize(
         List<String> jobs,

@@ -24,7 +24,6 @@ public final class EchoMember implements HostedService {
      * Serves until the input ends.
      *
      * @param args the member's index, its directory, each member's first port, and its media driver's directory
-     * @throws InterruptedException if it is interrupted
      */
     public static void main(final String[] args) throws InterruptedException {
         ServerLife.endWithInput();

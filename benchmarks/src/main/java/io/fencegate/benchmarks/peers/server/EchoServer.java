@@ -37,14 +37,7 @@ public final class EchoServer {
 
     private EchoServer() {}
 
-    /**
-     * Starts the process, and waits until it echoes.
-     *
-     * @param directory for its log
-     * @param aeronDirectory for its media driver; the caller deletes it
-     * @return the running server
-     * @throws IOException if it does not start
-     */
+    /** Starts the process with its log in a directory, and waits for it. The caller deletes the Aeron directory. */
     public static ServerProcess start(final Path directory, final String aeronDirectory) throws IOException {
         final Profile pinned = Profile.named("pinned");
         final List<String> command = Programs.ownJava(EchoServer.class, aeronDirectory);
@@ -61,11 +54,7 @@ public final class EchoServer {
                 .idleStrategy(new SleepingMillisIdleStrategy(CLIENT_SLEEP_MS)));
     }
 
-    /**
-     * Echoes until the input ends.
-     *
-     * @param args the media driver's directory
-     */
+    /** Echoes until the input ends. The argument is the media driver's directory. */
     public static void main(final String[] args) {
         ServerLife.endWithInput();
         final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()

@@ -13,7 +13,6 @@ public final class EtcdServer implements PeerServer, PeerCluster {
 
     private final Programs programs;
 
-    /** A server. @param programs where it is looked for */
     public EtcdServer(final Programs programs) {
         this.programs = programs;
     }

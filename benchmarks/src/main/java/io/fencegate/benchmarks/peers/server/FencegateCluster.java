@@ -16,13 +16,7 @@ public record FencegateCluster(List<String> launcher) {
     /** The profile of the members. */
     static final String PROFILE = "laptop";
 
-    /**
-     * Starts the members, and waits until they have joined.
-     *
-     * @param parent for their data
-     * @return the running members
-     * @throws IOException if one does not start
-     */
+    /** Starts the members with their data below a directory, and waits until they have joined. */
     public ServerGroup start(final Path parent) throws IOException {
         return ServerGroup.start(parent, MemberConfig.PORTS, this::command, ServerProcess::hasPrintedReady);
     }

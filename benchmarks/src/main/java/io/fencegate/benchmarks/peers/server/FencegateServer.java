@@ -29,14 +29,11 @@ public final class FencegateServer implements AutoCloseable {
     private final boolean spins;
 
     /**
-     * Starts the server, and waits until it serves.
+     * Starts the server, and waits until it is ready.
      *
      * @param launcher the command that stands for {@code fencegate}
-     * @param profile its name
-     * @param directory for its data
-     * @param isSynced whether writes and grants are on disk before their responses leave
+     * @param isSynced whether writes and grants are on disk before their responses are sent
      * @param settings further ones, as {@code name=value}
-     * @throws IOException if it does not start
      */
     public FencegateServer(
             final List<String> launcher,
@@ -77,12 +74,12 @@ public final class FencegateServer implements AutoCloseable {
         return ServerProcess.start(command, directory, port, "TERM", ServerProcess::hasPrintedReady);
     }
 
-    /** How clients on this host reach it. @return the file that the server wrote */
+    /** Returns the file in which the server has published its addresses. */
     public Path endpointsFile() {
         return endpointsFile;
     }
 
-    /** How other clients reach the gateway. @return its channel */
+    /** Returns the gateway's channel for a client with its own media driver. */
     public String udpChannel() {
         return "aeron:udp?endpoint=" + udp.get(0) + "|control=" + udp.get(1);
     }
@@ -115,17 +112,13 @@ public final class FencegateServer implements AutoCloseable {
         return spins;
     }
 
-    /** The process. @return for its CPU time */
     public ProcessHandle handle() {
         return process.handle();
     }
 
     /**
-     * Stops or continues a spinning server, which would otherwise take a core from the subject that is measured.
-     *
-     * @param isRunning false for less than the 10 s after which Aeron gives a client up
-     * @throws IOException if the signal cannot be sent
-     * @throws InterruptedException if the run is stopped
+     * Suspends or resumes a spinning server, which would take a core from the system that is measured. A suspension
+     * must stay below the 10 s after which Aeron gives up a client.
      */
     public void setRunning(final boolean isRunning) throws IOException, InterruptedException {
         if (spins) {

@@ -4,21 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A server that is a Java program of its peer's class path: a JVM of its own. It is told its port, its directory and
- * {@code synced} or {@code unsynced}, and ends with its input, that is with this process, whatever happens to it.
+ * A server that runs in its own JVM, on its peer's class path. Its arguments are its port, its directory, and {@code
+ * synced} or {@code unsynced}. It exits when its input ends, so it never outlives this process.
  */
 public final class JavaServer implements PeerServer {
     private final Libraries libraries;
     private final String peer;
     private final String mainClass;
 
-    /**
-     * A server.
-     *
-     * @param libraries where its class path is looked for
-     * @param peer whose it is
-     * @param mainClass that starts it
-     */
     public JavaServer(final Libraries libraries, final String peer, final String mainClass) {
         this.libraries = libraries;
         this.peer = peer;

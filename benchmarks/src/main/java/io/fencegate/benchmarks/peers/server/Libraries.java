@@ -6,20 +6,10 @@ import java.nio.file.Path;
 /** Where the peers' adapters and their libraries are. Stateless. */
 @FunctionalInterface
 public interface Libraries {
-    /**
-     * Those of one peer.
-     *
-     * @param peer its name
-     * @return a class path, or null if they are not installed
-     */
+    /** Returns the class path of a peer by its name, or null if that is not installed. */
     String classPathOf(String peer);
 
-    /**
-     * As the script that installs them leaves them.
-     *
-     * @param directory that holds one of each peer
-     * @return the libraries
-     */
+    /** Returns those that the install script has put in a directory, with a subdirectory for each peer. */
     static Libraries under(final Path directory) {
         return peer -> {
             final Path lib = directory.resolve(peer).resolve("lib");

@@ -8,12 +8,6 @@ public interface PeerCluster {
     /** {@return what is not installed, in a few words, or null} */
     String missing();
 
-    /**
-     * Starts the members, and waits until they take connections.
-     *
-     * @param scratch for their data; closed after them
-     * @return the running members
-     * @throws IOException if one does not start
-     */
+    /** Starts the members, and waits until they take connections. The caller closes the scratch after them. */
     ServerGroup start(Scratch scratch) throws IOException;
 }

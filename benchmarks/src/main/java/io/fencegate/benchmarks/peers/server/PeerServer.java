@@ -5,20 +5,14 @@ import java.nio.file.Path;
 
 /** How one kind of server is started. Stateless. */
 public interface PeerServer {
-    /**
-     * Looks whether it is installed.
-     *
-     * @return what is missing, in a few words, or null if nothing is
-     */
+    /** Returns what is not installed, in a few words, or null. */
     String missing();
 
     /**
-     * Starts it, and waits until it takes connections.
+     * Starts it in an empty directory, and waits until it takes connections.
      *
-     * @param directory for its data, empty
-     * @param isSynced whether a write is on disk before its answer leaves; else as its weaker setting has it
-     * @return the running server
-     * @throws IOException if it does not start; says what it said last
+     * @param isSynced whether a write is on disk before its response is sent
+     * @throws IOException if it does not start; the message has its last line of output
      */
     ServerProcess start(Path directory, boolean isSynced) throws IOException;
 }

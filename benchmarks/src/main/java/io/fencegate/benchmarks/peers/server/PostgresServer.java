@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One PostgreSQL with its defaults, a fresh database, and commits that wait for the disk or do not. It refuses to run as
- * root: then it runs as the user {@code postgres}, whom its package made.
+ * One PostgreSQL with its defaults and a new database. Commits wait for the disk if the run is synced. PostgreSQL
+ * refuses to run as root, so it then runs as the user {@code postgres} of its package.
  */
 public final class PostgresServer implements PeerServer {
     private static final String PROGRAM = "postgres";
@@ -20,7 +20,6 @@ public final class PostgresServer implements PeerServer {
 
     private final Programs programs;
 
-    /** A server. @param programs where it is looked for */
     public PostgresServer(final Programs programs) {
         this.programs = programs;
     }

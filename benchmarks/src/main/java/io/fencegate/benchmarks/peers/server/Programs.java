@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where programs are looked for. Immutable.
+ * Finds programs, and builds the commands that start JVMs. Immutable.
  *
- * @param directories in this order
+ * @param directories that are searched, in this order
  */
 public record Programs(List<Path> directories) {
     private static final String HEAP = "512m";
@@ -23,7 +23,7 @@ public record Programs(List<Path> directories) {
         directories = List.copyOf(directories);
     }
 
-    /** Those of this machine: the PATH, where servers lie, and where Debian keeps PostgreSQL's. @return the directories */
+    /** Searches the PATH, {@code /usr/sbin}, and Debian's directories of PostgreSQL. */
     public static Programs ofMachine() {
         final List<Path> found = new ArrayList<>();
         for (final String name : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
@@ -48,12 +48,7 @@ public record Programs(List<Path> directories) {
         return new Programs(found);
     }
 
-    /**
-     * Looks for a program.
-     *
-     * @param name of its file
-     * @return its path, or null if there is none
-     */
+    /** Returns the path of a program, or null if there is none. */
     public Path find(final String name) {
         for (final Path directory : directories) {
             final Path file = directory.resolve(name);
@@ -64,14 +59,7 @@ public record Programs(List<Path> directories) {
         return null;
     }
 
-    /**
-     * The command of a peer's program in Java: this JVM's program, with nothing but the peer's class path.
-     *
-     * @param classPath of the peer
-     * @param mainClass of its adapter, or of its server
-     * @param args for it
-     * @return the command
-     */
+    /** Returns the command that runs a class in this JDK, with only the given class path. */
     public static List<String> java(final String classPath, final String mainClass, final String... args) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -80,12 +68,7 @@ public record Programs(List<Path> directories) {
         return command;
     }
 
-    /**
-     * A command that Ctrl-C on the terminal does not reach: the rig ends it when its time has come.
-     *
-     * @param command to start
-     * @return the same in a session of its own, where that can be had
-     */
+    /** Returns the command in its own session if possible, so that Ctrl-C does not reach it before its owner. */
     public static List<String> apart(final List<String> command) {
         final Path setsid = ofMachine().find("setsid");
         if (setsid == null) {
@@ -97,13 +80,7 @@ public record Programs(List<Path> directories) {
         return apart;
     }
 
-    /**
-     * The command of a JVM with this one's class path, and the access to the JDK that Aeron and Chronicle need.
-     *
-     * @param main its main class
-     * @param args its arguments
-     * @return the command
-     */
+    /** Returns the command of a JVM with this one's class path, and the flags that Aeron and Chronicle need. */
     public static List<String> ownJava(final Class<?> main, final String... args) {
         final List<String> command = java(System.getProperty("java.class.path"), main.getName(), args);
         command.addAll(

@@ -9,7 +9,7 @@ public final class RedisServer implements PeerServer {
     private final String program;
     private final Programs programs;
 
-    /** A server that takes Redis's options. @param programs where it is looked for @param program its name */
+    /** Creates one for {@code redis-server}, or for another program that takes its options. */
     public RedisServer(final Programs programs, final String program) {
         this.programs = programs;
         this.program = program;

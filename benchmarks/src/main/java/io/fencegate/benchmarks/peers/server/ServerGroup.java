@@ -69,12 +69,7 @@ public final class ServerGroup implements AutoCloseable {
         return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /**
-     * Lays out gateway members.
-     *
-     * @param ports as from {@link #ports()}
-     * @return their addresses
-     */
+    /** Returns the addresses of gateway members, for the result of {@link #ports()}. */
     public static List<MemberAddress> addresses(final String ports) {
         return Stream.of(ports.split(","))
                 .map(port -> MemberConfig.address("localhost", Integer.parseInt(port)))

@@ -14,10 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * A running server: ended by its process id when it is closed, and by a shutdown hook when this process is stopped before.
- * One thread.
- */
+/** A running server of any kind. Closing it, or a shutdown hook, ends it by its process ID. One thread. */
 public final class ServerProcess implements AutoCloseable {
     private static final long START_DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long STOP_DEADLINE_S = 10;
@@ -40,14 +37,12 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a server, and waits until it takes connections.
+     * Starts a server, and waits until it takes connections on a loopback port.
      *
-     * @param command the program and its arguments; it stays in the foreground
-     * @param directory in which it runs, and where {@code server.log} keeps what it says
-     * @param port of the loopback interface on which it will listen
-     * @param stopSignal that makes it end without waiting for anybody: {@code TERM}, {@code INT}
-     * @return the server
-     * @throws IOException if it does not start in time, or ends; says what it said last
+     * @param command a program that stays in the foreground, and its arguments
+     * @param directory its working directory, where {@code server.log} has its output
+     * @param stopSignal ends it without waiting for clients: {@code TERM} or {@code INT}
+     * @throws IOException if it exits or is not ready in time; the message has its last line of output
      */
     static ServerProcess start(
             final List<String> command, final Path directory, final int port, final String stopSignal)
@@ -79,24 +74,21 @@ public final class ServerProcess implements AutoCloseable {
         return server;
     }
 
-    /** A port of the loopback interface that nobody listens on now. @return it @throws IOException if there is none */
+    /** Returns a loopback port that is free now. */
     static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    /** Where it listens. @return a port of the loopback interface */
     public int port() {
         return port;
     }
 
-    /** Whether it still runs. @return false if it ended by itself */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** The process. @return for its CPU time */
     public ProcessHandle handle() {
         return process.toHandle();
     }

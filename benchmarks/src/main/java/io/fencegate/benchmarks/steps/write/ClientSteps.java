@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** The client's steps of one write; a batch of each. */
+/** The client's steps of a write. Each benchmark runs a batch. */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ClientSteps {
@@ -57,7 +57,7 @@ public class ClientSteps {
         private WriterSession writer;
         private long sequence;
 
-        /** Opens everything. @throws Throwable if that fails */
+        /** Opens everything. */
         @Setup
         public void open() throws Throwable {
             payload = new UnsafeBuffer(BufferUtil.allocateDirectAligned(payloadLength, Long.BYTES));
@@ -171,7 +171,7 @@ public class ClientSteps {
         private FencegateClient caller;
         private FencedWriter writer;
 
-        /** Opens everything. @throws Throwable if that fails */
+        /** Opens everything. */
         @Setup
         public void open() throws Throwable {
             driver = new StepDriver();
@@ -197,14 +197,14 @@ public class ClientSteps {
             }
         }
 
-        /** The gateway takes all in and answers; of what was not sent at the end of a term, the client sends the rest. */
+        /** The gateway takes all in and responses; of what was not sent at the end of a term, the client sends the rest. */
         void serve() {
             while (gateway.serve() > 0) {
                 listener.turns++;
             }
         }
 
-        /** Tells the answers that are there. */
+        /** Reports the responses that have arrived. */
         void poll() {
             while (writer.poll(listener, Step.BATCH) > 0) {
                 listener.turns++;
@@ -223,7 +223,7 @@ public class ClientSteps {
             return listener;
         }
 
-        /** Tells all writes. */
+        /** Completes all pending writes. */
         void settle() {
             while (listener.accepted < listener.offered) {
                 serve();
@@ -239,18 +239,18 @@ public class ClientSteps {
         }
     }
 
-    /** Nothing is under way. */
+    /** Nothing is pending. */
     public static class Settled extends Writer {
-        /** Between two batches: all is told. */
+        /** Between two batches: completes all writes. */
         @Setup(Level.Invocation)
         public void between() {
             settle();
         }
     }
 
-    /** A batch of answers has come, and nobody has looked yet. */
+    /** A batch of responses has arrived, and has not been polled. */
     public static class Answered extends Writer {
-        /** Between two batches: all is told, and the next batch written and answered. */
+        /** Between two batches: completes all writes, then sends and serves the next batch. */
         @Setup(Level.Invocation)
         public void between() {
             settle();
@@ -261,7 +261,7 @@ public class ClientSteps {
         }
     }
 
-    /** Hears what became of writes: accepted, each once and in order, or else it is a wrong answer. */
+    /** Checks that each write is accepted, once and in order. */
     private static final class Listener implements WriteListener {
         private long offered;
         private long accepted;
@@ -297,12 +297,7 @@ public class ClientSteps {
         }
     }
 
-    /**
-     * {@code RequestPublisher.write}: a write encoded into the gateway's publication, over IPC.
-     *
-     * @param client that writes
-     * @return the last sequence
-     */
+    /** {@code RequestPublisher.write}: encoding a write into the gateway's IPC publication. */
     @Benchmark
     public long requestPublisherWrite(final Client client) {
         final long start = client.stream.publication().position();
@@ -318,11 +313,8 @@ public class ClientSteps {
     }
 
     /**
-     * {@code WriterSession.offer}, with the payload's copy and checksum and {@code RequestPublisher.write}; and
-     * {@code onAccepted} with what its window forgets after it.
-     *
-     * @param client that writes
-     * @return the last sequence
+     * {@code WriterSession.offer}, with the payload's copy and checksum and {@code RequestPublisher.write}. Then {@code
+     * onAccepted}, and the removal from the window.
      */
     @Benchmark
     public long writerSessionOffer(final Client client) {
@@ -339,12 +331,7 @@ public class ClientSteps {
         return client.sequence;
     }
 
-    /**
-     * {@code FencedWriter.offer}: all that a client does to send a write.
-     *
-     * @param client that writes
-     * @return the last sequence
-     */
+    /** {@code FencedWriter.offer}: all that a client does to send a write. */
     @Benchmark
     public long fencedWriterOffer(final Settled client) {
         for (int i = 0; i < Step.BATCH; i++) {
@@ -354,11 +341,8 @@ public class ClientSteps {
     }
 
     /**
-     * {@code FencedWriter.poll}: {@code ResponseDecoder}, {@code WriterSession.onAccepted} and the listener, for a batch of
-     * answers that are there, of which one poll takes 32 at most.
-     *
-     * @param client that is told
-     * @return the last sequence that was told
+     * {@code FencedWriter.poll} for a batch of waiting responses, at most 32 in a poll: {@code ResponseDecoder}, {@code
+     * WriterSession.onAccepted} and the listener.
      */
     @Benchmark
     public long fencedWriterPoll(final Answered client) {
@@ -367,11 +351,8 @@ public class ClientSteps {
     }
 
     /**
-     * One write after the other, there and back, all of it in one thread: {@code FencedWriter.offer}, the gateway's turn,
-     * {@code FencedWriter.poll}. What is left of a round trip is the hand-over between threads.
-     *
-     * @param client that writes
-     * @return the last sequence that was told
+     * Round trips in one thread: {@code FencedWriter.offer}, the gateway's duty cycle and {@code FencedWriter.poll}. A
+     * real round trip adds the hand-offs between threads.
      */
     @Benchmark
     public long roundTripInOneThread(final Settled client) {

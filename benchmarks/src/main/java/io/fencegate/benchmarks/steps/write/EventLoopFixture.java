@@ -34,8 +34,8 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the line of a gateway has around it while it serves one client: law, fence table, journal on disk, and the way for
- * answers. Durability is {@code process}: nothing waits for a sync. One thread.
+ * What an event loop needs to serve one client: fencing rules, fence table, journal and response publication.
+ * Durability is {@code process}, so nothing waits for a sync. One thread.
  */
 final class EventLoopFixture implements AutoCloseable {
     static final long TOKEN = Token.of(1, 1);
@@ -58,12 +58,7 @@ final class EventLoopFixture implements AutoCloseable {
 
     private final Path directory;
 
-    /**
-     * Opens everything, with a session that has not said hello yet.
-     *
-     * @param payloadLength of each write
-     * @param answers leads to the client
-     */
+    /** Opens everything, with a session that has not sent its hello yet. Responses go to the given publication. */
     EventLoopFixture(final int payloadLength, final ExclusivePublication answers) throws Throwable {
         payload = new UnsafeBuffer(BufferUtil.allocateDirectAligned(payloadLength, Long.BYTES));
         payloadCrc = new PayloadCrc().compute(payload, 0, payloadLength);
@@ -111,7 +106,7 @@ final class EventLoopFixture implements AutoCloseable {
         }
     }
 
-    /** A turn of the line begins. */
+    /** Begins a duty cycle. */
     void turn() {
         rules.onTurn(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
     }
@@ -130,7 +125,7 @@ final class EventLoopFixture implements AutoCloseable {
         return message;
     }
 
-    /** Lets answers go. @return how many went */
+    /** Sends the responses that are ready, and returns their number. */
     int release() {
         return session.answers().release(session, rules.durablePosition(), rules.fenceOffsetSynced(), rules.outlet());
     }

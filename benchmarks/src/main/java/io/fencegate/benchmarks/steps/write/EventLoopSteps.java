@@ -25,11 +25,11 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** The line's steps of one write, each alone, and all of them together as the line takes them; a batch of each. */
+/** The event loop's steps of a write, each alone and all together. Each benchmark runs a batch. */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class EventLoopSteps {
-    /** Takes decoded writes and remembers the last one's sequence; anything else is a wrong answer. One thread. */
+    /** Takes decoded writes and remembers the last one's sequence; anything else is a wrong response. One thread. */
     private static final class LastSequence implements RequestHandler {
         private long sequence;
 
@@ -79,7 +79,7 @@ public class EventLoopSteps {
         }
     }
 
-    /** A line that serves one client. */
+    /** An event loop that serves one client. */
     @State(Scope.Thread)
     public static class Line {
         /** Bytes of the payload. */
@@ -96,7 +96,7 @@ public class EventLoopSteps {
         private Object adapter;
         private long sequence;
 
-        /** Opens everything. @throws Throwable if that fails */
+        /** Opens everything. */
         @Setup
         public void open() throws Throwable {
             driver = new StepDriver();
@@ -109,7 +109,7 @@ public class EventLoopSteps {
             driver.take();
         }
 
-        /** Between two batches: room for the answers of the next one. A turn of the line begins. */
+        /** Between two batches: room for the responses of the next one. Then a duty cycle begins. */
         @Setup(Level.Invocation)
         public void catchUp() {
             stream.catchUp();
@@ -124,13 +124,7 @@ public class EventLoopSteps {
         }
     }
 
-    /**
-     * {@code RequestDecoder.onMessage}: decoding alone.
-     *
-     * @param line of the gateway
-     * @return the sequence that was decoded last
-     * @throws Throwable never
-     */
+    /** {@code RequestDecoder.onMessage}: decoding alone. */
     @Benchmark
     public long requestAdapterOnMessage(final Line line) throws Throwable {
         final UnsafeBuffer message = line.stage.message;
@@ -145,12 +139,7 @@ public class EventLoopSteps {
         return line.sequence;
     }
 
-    /**
-     * {@code ResponseQueue.reserve}, {@code add} and {@code release}, with a fixed answer that nobody encodes.
-     *
-     * @param line of the gateway
-     * @return the last sequence
-     */
+    /** {@code ResponseQueue.reserve}, {@code add} and {@code release}, with a response that is not encoded. */
     @Benchmark
     public long answerQueue(final Line line) {
         final Session session = line.stage.session;
@@ -169,11 +158,8 @@ public class EventLoopSteps {
     }
 
     /**
-     * {@code JournalAppender.appendAccepted}: encoding, checksum, chain, and the copy into the mapped file, whose pages
-     * were touched before, as they are in a gateway.
-     *
-     * @param line of the gateway
-     * @return the last record's position
+     * {@code JournalAppender.appendAccepted}: encoding, checksum, chain, and the copy into mapped pages that were
+     * touched beforehand, as in a gateway.
      */
     @Benchmark
     public long journalAppendAccepted(final Line line) {
@@ -195,12 +181,7 @@ public class EventLoopSteps {
         return appender.position();
     }
 
-    /**
-     * {@code FenceTable.accepted}: the law's memory of the record, in one resource.
-     *
-     * @param line of the gateway
-     * @return the last sequence
-     */
+    /** {@code FenceTable.accepted}: remembering the record, for one resource. */
     @Benchmark
     public long tableAccepted(final Line line) {
         final OffHeapFenceTable fences = line.stage.fences;
@@ -219,12 +200,7 @@ public class EventLoopSteps {
         return line.sequence;
     }
 
-    /**
-     * {@code ResponsePublisher.onAnswer}: an acceptance encoded into the client's publication, over IPC.
-     *
-     * @param line of the gateway
-     * @return answers that went
-     */
+    /** {@code ResponsePublisher.onAnswer}: encoding an acceptance into the client's IPC publication. */
     @Benchmark
     public int answerPublisherOnAnswer(final Line line) {
         int sent = 0;
@@ -232,20 +208,14 @@ public class EventLoopSteps {
             if (line.stage.publisher.onAnswer(line.stage.session, line.answer, 1) == Outlet.Result.SENT) {
                 sent++;
             } else {
-                // The end of a term: the line, too, offers again.
+                // The end of a term: the event loop, too, offers again.
                 line.stream.checkRoom();
             }
         }
         return sent;
     }
 
-    /**
-     * All of it, as the line does for one message: decode, check with the payload's checksum, append, remember, answer.
-     *
-     * @param line of the gateway
-     * @return the last sequence
-     * @throws Throwable never
-     */
+    /** All steps for one message: decode, check with the payload's checksum, append, remember and respond. */
     @Benchmark
     public long wholeWrite(final Line line) throws Throwable {
         for (int i = 0; i < Step.BATCH; i++) {

@@ -12,8 +12,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * The other side of a client's steps: the product's law, journal and encoders between two streams, served by the very
- * thread of the client whenever that says so. What a gateway has besides (admission, many clients, threads) is not here.
+ * The gateway for the client's steps: the product's fencing rules, journal and encoders between two streams. The
+ * client's own thread runs it. It has no admission, other clients or threads.
  */
 final class InlineGateway implements FragmentHandler, AutoCloseable {
     private static final int FRAGMENT_LIMIT = 32;
@@ -35,7 +35,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         return requests.imageCount() > 0;
     }
 
-    /** Gives the client that was found its line. */
+    /** Gives the client that was found its event loop. */
     void admit(final int payloadLength) throws Throwable {
         image = requests.imageAtIndex(0);
         answers = driver.aeron()
@@ -47,7 +47,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         line = new EventLoopFixture(payloadLength, answers);
     }
 
-    /** Serves what has come, as a turn of the line does. @return requests and answers */
+    /** Runs one duty cycle, and returns the number of requests and responses. */
     int serve() {
         line.turn();
         return image.poll(this, FRAGMENT_LIMIT) + line.release();

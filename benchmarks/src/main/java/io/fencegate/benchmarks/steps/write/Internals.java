@@ -21,8 +21,8 @@ import java.lang.invoke.MethodType;
 import org.agrona.DirectBuffer;
 
 /**
- * Doors into steps that the product shows to nobody: so the very classes of the product are measured, not copies. A
- * handle that is a constant costs what a call costs. Made once; any thread.
+ * Calls into package-private steps of the product, so that its own classes are measured and not copies. A constant
+ * method handle costs as much as a call. Thread-safe.
  */
 final class Internals {
     private static final MethodHandles.Lookup LINE;
@@ -74,7 +74,7 @@ final class Internals {
         ON_MESSAGE.invokeExact(requestAdapter, session, buffer, offset, length, length);
     }
 
-    /** The journal as the law appends to it; also its progress. */
+    /** The journal as the fencing rules appends to it; also its progress. */
     static Recorder journalRecorder(final Journal journal) throws Throwable {
         final MethodType type =
                 MethodType.methodType(void.class, Journal.class, AppendedPosition.class, TokenCeiling.class);
@@ -82,7 +82,7 @@ final class Internals {
                 .invoke(journal, new AppendedPosition(), TokenCeiling.none());
     }
 
-    /** What encodes answers, for one client. */
+    /** What encodes responses, for one client. */
     static Outlet answerPublisher(
             final ExclusivePublication publication,
             final GatewayFacts facts,
@@ -109,7 +109,7 @@ final class Internals {
 
     /** The client's {@code RequestPublisher}. One thread. */
     record Requests(Object publisher) {
-        /** Encodes a write and offers it. @return as the publication returned it */
+        /** Encodes and offers a write, and returns the publication's result. */
         long write(
                 final int handle,
                 final long token,

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** The law's own steps: they touch memory and nothing else; a batch of each. */
+/** The steps of the fencing rules, which touch only memory. Each benchmark runs a batch. */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RulesSteps {
@@ -90,25 +90,14 @@ public class RulesSteps {
         }
     }
 
-    /**
-     * Fence check of a write without payload, each known only when the one before is done.
-     *
-     * @param fences to check in
-     * @return where it leads
-     */
+    /** The fence check of a write without payload. Each check depends on the last. */
     @Benchmark
     public int tableCheckWrite(final Fences fences) {
         fences.next = fences.walk.walk(fences.next, Step.BATCH);
         return fences.next;
     }
 
-    /**
-     * Checksum of a payload, which begins at several places in turn, so that none is that of the one before; a part of
-     * {@code checkWrite}.
-     *
-     * @param payload to be checked
-     * @return of all their CRCs together
-     */
+    /** The payload's checksum, a part of {@code checkWrite}. The offset varies, so that no result can be reused. */
     @Benchmark
     public int payloadCrc(final Payload payload) {
         int crc = 0;
@@ -118,12 +107,7 @@ public class RulesSteps {
         return crc;
     }
 
-    /**
-     * Verification of a seal; for each open, not for each write.
-     *
-     * @param grants to be verified
-     * @return true
-     */
+    /** The verification of a seal, which each open needs but no write. */
     @Benchmark
     public boolean sealVerifies(final Grants grants) {
         for (int i = 0; i < Step.BATCH; i++) {

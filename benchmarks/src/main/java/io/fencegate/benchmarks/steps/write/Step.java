@@ -3,17 +3,17 @@ package io.fencegate.benchmarks.steps.write;
 import java.util.List;
 
 /**
- * A step of one write. Immutable.
+ * A step of a write. Immutable.
  *
- * @param thread that takes it: client, line, or both
- * @param label as reports call it: where it stands in the code, and what for
- * @param type that holds the benchmark
- * @param method of it
- * @param parameter that is set; empty if none is
- * @param value of that
+ * @param thread that runs it, as the report names it
+ * @param label its name in reports
+ * @param type the class of its JMH benchmark
+ * @param method that benchmark
+ * @param parameter the name of the JMH parameter to set, or empty
+ * @param value of that parameter
  */
 public record Step(String thread, String label, Class<?> type, String method, String parameter, String value) {
-    /** How often a benchmark takes its step at a time: short against the time that a system gives to a thread. */
+    /** The steps in one timed batch, which must be short against the scheduler's time slice. */
     static final int BATCH = 128;
 
     private static final String CLIENT = "client";
@@ -76,7 +76,7 @@ public record Step(String thread, String label, Class<?> type, String method, St
         return LONG_PATHS.contains(method) ? LONG_WARMUP : 1;
     }
 
-    /** Every step. @return in the order in which a write takes them */
+    /** Returns all steps, in the order in which a write takes them. */
     public static List<Step> all() {
         return ALL;
     }

@@ -7,15 +7,8 @@ import io.fencegate.harness.Spread;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What a step costs. Immutable.
- *
- * @param step that was measured
- * @param nanos for one operation, over the iterations
- * @param allocatedBytes for one operation, to a tenth
- */
+/** The cost of a step: nanoseconds per operation over the iterations, and bytes per operation to a tenth. */
 public record StepCost(Step step, Spread nanos, double allocatedBytes) {
-    /** As a row of the table. @return the row, reported */
     public Measure row() {
         return Measure.value(
                 "",
@@ -25,7 +18,7 @@ public record StepCost(Step step, Spread nanos, double allocatedBytes) {
                 new Figure("allocated", Spread.of(allocatedBytes), "B"));
     }
 
-    /** All steps in a table of their own. @param costs of them @return Markdown */
+    /** Returns the table of all steps. */
     static String markdown(final List<StepCost> costs) {
         final StringBuilder text =
                 new StringBuilder("| thread | step | ns/op, median (min to max) | B/op |\n|---|---|---|---|\n");

@@ -14,10 +14,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * The media driver of steps that go over IPC, with term buffers as the product has them, all touched before. While it is
- * measured nothing runs beside the step: the driver works in the same thread, between two batches, where it cleans terms
- * and moves the limit of publications on, which a batch therefore never meets. While streams are opened and closed, which
- * waits for the driver, it has a thread of its own.
+ * The media driver of the IPC steps, with touched term buffers of the product's length. During a measurement the step's
+ * own thread runs it between batches, so nothing runs beside a batch, and no batch meets a publication's limit. A
+ * helper thread runs it while streams are opened and closed.
  */
 final class StepDriver implements AutoCloseable {
     static final int TERM_LENGTH = 1 << 20;

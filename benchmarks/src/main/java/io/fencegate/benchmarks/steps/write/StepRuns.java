@@ -19,10 +19,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs steps by JMH, each in JVMs of its own. JMH times batches of {@link Step#BATCH} steps; an iteration's figure is the
- * median of its batches, for one step: so a batch during which the system took the core away does not count, and neither
- * does one that met the mapping of a new block of the journal. Takes the spread over the iterations, and the bytes
- * allocated for one step: by all threads of that JVM, and between batches too. The rig's thread.
+ * Runs steps with JMH, each in its own JVMs. JMH times batches of {@link Step#BATCH} steps, and an iteration's figure
+ * is its median batch. So a batch that lost its core, or mapped a new block of the journal, does not count. Allocation
+ * is that of all threads, including the time between batches.
  */
 public final class StepRuns {
     /** System property that tells the JVM of a step where its journals may lie. */
@@ -42,13 +41,11 @@ public final class StepRuns {
     private final int iterationMs;
 
     /**
-     * Steps of one length.
+     * Creates a runner of steps.
      *
-     * @param scratch where their files lie
-     * @param forks JVMs for each step, at least 1
-     * @param warmups iterations that are not counted; some steps need several times as many
-     * @param iterations that are, at least 1
-     * @param iterationMs milliseconds of each
+     * @param forks the JVMs for each step, at least 1
+     * @param warmups the iterations that are not counted; some steps get several times as many
+     * @param iterations those that are counted, at least 1
      */
     public StepRuns(
             final Scratch scratch, final int forks, final int warmups, final int iterations, final int iterationMs) {
@@ -59,13 +56,7 @@ public final class StepRuns {
         this.iterationMs = iterationMs;
     }
 
-    /**
-     * Runs one step.
-     *
-     * @param step to be run
-     * @return what it cost
-     * @throws IOException if it fails: a wrong answer too
-     */
+    /** Measures a step. It throws an {@link IOException} if the step fails or gets a wrong response. */
     public StepCost run(final Step step) throws IOException {
         // Two builds on one machine may measure at once.
         System.setProperty("jmh.ignoreLock", "true");

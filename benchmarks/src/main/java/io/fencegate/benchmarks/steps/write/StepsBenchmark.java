@@ -11,16 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the time of one write goes: each step of client and line alone, by JMH, in a JVM of its own, with what it
- * allocates. The product's own classes under its own names, on one thread, beside nothing: so the figures are told, and
- * judged by nobody. Steps are timed in batches; the figure is the median batch, divided: what happens to few of them (a
- * thread that loses its core, a new block of the journal) is not in it. Data stand in the caches, but for the larger
- * tables; the journal lies on the disk of the run and is never synced, and its pages are new, as they are in a gateway;
- * streams are Aeron IPC, and between batches reader and media driver do their part in the same thread.
+ * The time and allocation of each step of a write, in the product's own classes, on one thread and without a baseline
+ * or goal (see {@link StepRuns}). Data are in the caches, except for the larger tables. The journal is on the run's
+ * disk, has new pages as in a gateway, and is never synced. Streams are Aeron IPC.
  *
- * <p>Left out: the hand-over between threads, which is most of a round trip. {@code ResponseDecoder} is not measured alone,
- * but in {@code FencedWriter.poll}. Allocation is of all threads of that JVM: what JMH keeps of its samples is in it, so
- * a step that allocates nothing shows some bytes.
+ * <p>Not measured: the hand-offs between threads, which are most of a round trip. {@code ResponseDecoder} is part of
+ * {@code FencedWriter.poll}. Allocation includes JMH's samples, so a step that allocates nothing shows a few bytes.
  */
 public final class StepsBenchmark implements Benchmark {
     private static final int SMOKE_STEPS = 2;
@@ -39,14 +35,7 @@ public final class StepsBenchmark implements Benchmark {
         }
     }
 
-    /**
-     * Measures some steps.
-     *
-     * @param run that they belong to
-     * @param runs how long they are
-     * @param steps to be measured
-     * @return a row for each: failed if the step failed or answered wrongly, skipped if the run was stopped before
-     */
+    /** Returns a row for each step. It is failed if the step failed, and skipped if the run was stopped first. */
     public static List<Measure> measure(final Run run, final StepRuns runs, final List<Step> steps) {
         final List<StepCost> costs = new ArrayList<>();
         final List<Measure> rows = new ArrayList<>();

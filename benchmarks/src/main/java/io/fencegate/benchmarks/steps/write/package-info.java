@@ -1,2 +1,2 @@
-/** Each step of one write alone, by JMH, with the product's own classes and under the names that they have there. */
+/** Each step of a write alone, measured with JMH in the product's own classes. */
 package io.fencegate.benchmarks.steps.write;

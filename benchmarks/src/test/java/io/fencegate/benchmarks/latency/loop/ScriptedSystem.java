@@ -9,8 +9,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A subject in a world without time of its own: the clock rises by a step whenever the loop idles, each answer takes
- * {@code serviceNs}, no answer comes during a stall, and no more than {@code windowMax} messages are taken unanswered.
+ * A system in a world without time of its own: the clock rises by a step whenever the loop idles, each response takes
+ * {@code serviceNs}, no response comes during a stall, and no more than {@code windowMax} messages are taken unanswered.
  */
 final class ScriptedSystem implements SystemUnderTest, NanoClock, IdleStrategy {
     static final long SERVICE_NS = 1_000;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Over either transport, floor and gateway are asked the same, answer everything, and have appended all of it. */
+/** Over either transport, baseline and gateway are asked the same, answer everything, and have appended all of it. */
 class EchoBaselineTest {
     private static final int MESSAGES = 200;
     private static final int LENGTH = 64;

@@ -1,0 +1,2 @@
+/** A gateway process that never collects garbage. */
+package io.fencegate.benchmarks.epsilon;

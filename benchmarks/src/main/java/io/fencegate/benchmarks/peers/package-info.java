@@ -1,0 +1,2 @@
+/** Compares fenced writes and locks with other systems, as single servers and as clusters. */
+package io.fencegate.benchmarks.peers;
