@@ -1,9 +1,9 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.verification.combined.system.Invocation;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Invocation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.verification.combined.client.TimedOutWrites;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

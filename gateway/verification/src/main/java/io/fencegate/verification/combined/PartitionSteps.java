@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.combined.client.ContentCheck;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,9 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.ContentCheck;
-import io.fencegate.verification.combined.system.Gateway;
-import io.fencegate.verification.combined.system.Refusals;
-import io.fencegate.verification.combined.system.Snapshot;
+import io.fencegate.verification.harness.deployment.Gateway;
+import io.fencegate.verification.harness.deployment.Refusals;
+import io.fencegate.verification.harness.host.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

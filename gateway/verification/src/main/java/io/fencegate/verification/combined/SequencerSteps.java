@@ -2,8 +2,8 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.TokenProbe;
-import io.fencegate.verification.combined.system.Product;
-import io.fencegate.verification.combined.system.Snapshot;
+import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.host.Snapshot;
 import java.time.Duration;
 import java.util.Random;
 

@@ -1,8 +1,8 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,9 @@
 package io.fencegate.verification.network;
 
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.client.Operation;
+import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.server.ServerCluster;
-import io.fencegate.verification.network.client.Operation;
-import io.fencegate.verification.network.host.Disk;
-import io.fencegate.verification.network.host.Member;
-import io.fencegate.verification.network.host.Service;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -3,8 +3,6 @@ package io.fencegate.verification.network;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.network.host.Deployment;
-import io.fencegate.verification.network.host.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

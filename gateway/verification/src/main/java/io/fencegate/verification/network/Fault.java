@@ -2,7 +2,6 @@ package io.fencegate.verification.network;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
-import io.fencegate.verification.network.host.Service;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,7 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.verification.network.client.Clients;
-import io.fencegate.verification.network.client.Operation;
-import io.fencegate.verification.network.host.Deployment;
-import io.fencegate.verification.network.host.Member;
-import io.fencegate.verification.network.host.Service;
+import io.fencegate.verification.harness.client.Clients;
+import io.fencegate.verification.harness.client.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

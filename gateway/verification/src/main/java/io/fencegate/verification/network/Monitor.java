@@ -2,11 +2,9 @@ package io.fencegate.verification.network;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.client.Clients;
+import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.server.Supervisor;
-import io.fencegate.verification.network.client.Clients;
-import io.fencegate.verification.network.client.Operation;
-import io.fencegate.verification.network.host.Deployment;
-import io.fencegate.verification.network.host.Service;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.harness.host.Network;
 import java.util.List;
 
 /** Faults of a host's link, which hit both of its members. */

@@ -1,9 +1,8 @@
 package io.fencegate.verification.network;
 
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.server.Server;
-import io.fencegate.verification.network.host.Clock;
-import io.fencegate.verification.network.host.Member;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.lease.PendingLease;
-import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.harness.client.Clients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

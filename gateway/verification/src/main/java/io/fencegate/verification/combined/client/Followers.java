@@ -2,8 +2,8 @@ package io.fencegate.verification.combined.client;
 
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.combined.system.Gateway;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Gateway;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

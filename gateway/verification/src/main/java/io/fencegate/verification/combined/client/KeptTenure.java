@@ -5,7 +5,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.verification.combined.model.LogModel;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.List;
 import java.util.Random;
 

@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 

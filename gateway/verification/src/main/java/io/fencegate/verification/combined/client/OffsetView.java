@@ -11,7 +11,7 @@ import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

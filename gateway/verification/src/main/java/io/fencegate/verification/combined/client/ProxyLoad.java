@@ -4,7 +4,7 @@ import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;

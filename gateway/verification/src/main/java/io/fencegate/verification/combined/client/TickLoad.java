@@ -4,7 +4,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.shedlock.FencegateLockProvider;
 import io.fencegate.verification.combined.model.PartitionModel;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;

@@ -12,7 +12,7 @@ import io.fencegate.client.log.Offsets;
 import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
 

@@ -1,6 +1,6 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.verification.network.client.Report;
+import io.fencegate.verification.network.resilience.client.Report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.fencegate.verification.network.resilience;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
-import io.fencegate.verification.network.host.LoopbackDeployment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

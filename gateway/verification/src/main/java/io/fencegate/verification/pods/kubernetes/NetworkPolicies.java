@@ -1,7 +1,7 @@
 package io.fencegate.verification.pods.kubernetes;
 
 import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.harness.host.Network;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.pods.kubernetes;
 
 import io.fencegate.verification.container.OciImage;
-import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.container.ContainerLaunch;
 import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.network.host.Network;
+import io.fencegate.verification.harness.host.Network;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

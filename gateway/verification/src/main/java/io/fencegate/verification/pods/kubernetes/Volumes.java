@@ -3,7 +3,7 @@ package io.fencegate.verification.pods.kubernetes;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.network.host.Disk;
+import io.fencegate.verification.harness.host.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

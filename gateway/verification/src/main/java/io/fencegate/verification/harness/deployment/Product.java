@@ -1,0 +1,201 @@
+package io.fencegate.verification.harness.deployment;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fencegate.app.Fencegate;
+import io.fencegate.app.process.ChildProcess;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.verification.harness.host.Installation;
+import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.harness.server.Supervisor;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Starts the servers and commands of the packaged product, and supervises the servers whenever it waits. Not
+ * thread-safe.
+ */
+public final class Product {
+    /** The address of the sequencer's only node. */
+    public static final String SEQUENCER = "127.0.0.1:13110";
+
+    private static final int AUDITS_AT_ONCE = 3;
+
+    private final Supervisor supervisor = new Supervisor();
+    private final Installation installation;
+    private final Path root;
+    private final AtomicInteger commands;
+    private final boolean runsInProcess;
+
+    /**
+     * Creates a seal key in the existing directory that holds all files of a round.
+     *
+     * @param runsInProcess whether {@link #run} and {@link #verify} call the commands in this JVM, which requires that
+     *     the installation is this JVM's own build
+     */
+    public Product(final Installation installation, final Path root, final boolean runsInProcess) {
+        this(installation, root, runsInProcess, new AtomicInteger());
+        SealKeyFile.create(DataDirectory.sealKey(root));
+    }
+
+    private Product(
+            final Installation installation,
+            final Path root,
+            final boolean runsInProcess,
+            final AtomicInteger commands) {
+        this.runsInProcess = runsInProcess;
+        this.installation = installation;
+        this.root = root;
+        this.commands = commands;
+    }
+
+    /** Returns a product with the same files and a supervisor of its own. */
+    public Product forOtherThread() {
+        return new Product(installation, root, runsInProcess, commands);
+    }
+
+    /** Returns the directory that holds all files. */
+    public Path root() {
+        return root;
+    }
+
+    /** Returns the sequencer's data directory. */
+    public Path sequencerDirectory() {
+        return root.resolve("sequencer");
+    }
+
+    /** Starts the sequencer with further options, without waiting for it. */
+    public SupervisedServer startSequencer(final List<String> options) {
+        final String members = Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER;
+        final SupervisedServer sequencer = server(
+                "sequencer",
+                List.of(
+                        "sequencer",
+                        "--node",
+                        "0",
+                        "--dir",
+                        sequencerDirectory(),
+                        "--set",
+                        members,
+                        "--set",
+                        sealKey()),
+                options,
+                List.of());
+        sequencer.server().start();
+        return sequencer;
+    }
+
+    /** Returns the setting of the seal key, as {@code name=value}. */
+    String sealKey() {
+        return Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root);
+    }
+
+    /** Returns a stopped server, which is supervised from now on. */
+    SupervisedServer server(
+            final String name, final List<?> args, final List<String> options, final List<String> firstStartOptions) {
+        final List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(launcher(expand(args, options)));
+        return supervisor.add(new SupervisedServer(name, root.resolve("log"), command, firstStartOptions));
+    }
+
+    /** Starts a command. An argument that is a list is expanded. */
+    public Invocation start(final Object... args) {
+        final String name = "command" + commands.incrementAndGet() + "-"
+                + expand(args).findFirst().orElseThrow();
+        final List<String> command = launcher(expand(args));
+        return new Invocation(
+                "fencegate " + Stream.of(args).map(Object::toString).toList(),
+                ChildProcess.startCommand(name, root.resolve("log"), command),
+                root.resolve("log").resolve(name + ".log"));
+    }
+
+    /** Runs a command that must succeed, and returns its standard output. */
+    public String run(final Object... args) {
+        if (!runsInProcess) {
+            return finish(start(args)).requireSuccess().out();
+        }
+        final String[] words = expand(args).map(Object::toString).toArray(String[]::new);
+        final String description = "fencegate " + List.of(words);
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final Terminal terminal = new Terminal(
+                InputStream.nullInputStream(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                Map.of());
+        // On a thread of its own, so that the servers stay supervised and the time limit applies.
+        final CompletableFuture<Integer> exitCode =
+                CompletableFuture.supplyAsync(() -> Fencegate.run(terminal, words), Product::startDaemon);
+        await(description + " to end", exitCode::isDone);
+        if (exitCode.join() != 0) {
+            throw violation(description + " exited with " + exitCode.join() + ": " + out.toString(UTF_8) + " "
+                    + err.toString(UTF_8));
+        }
+        return out.toString(UTF_8);
+    }
+
+    /** Runs {@code audit --verify} on journals or backups, a few at a time. Each must pass. */
+    public void verify(final List<Path> directories) {
+        if (runsInProcess) {
+            directories.forEach(directory -> run("audit", "--verify", directory));
+            return;
+        }
+        for (int from = 0; from < directories.size(); from += AUDITS_AT_ONCE) {
+            directories.stream()
+                    .skip(from)
+                    .limit(AUDITS_AT_ONCE)
+                    .map(directory -> start("audit", "--verify", directory))
+                    .toList()
+                    .forEach(audit -> finish(audit).requireSuccess());
+        }
+    }
+
+    /** Waits for a command to end. */
+    public Invocation finish(final Invocation invocation) {
+        await(invocation + " to end", invocation::hasEnded);
+        return invocation;
+    }
+
+    /** Returns the supervisor of its servers. */
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
+    /** Waits for a condition, as the supervisor does. */
+    public void await(final String what, final BooleanSupplier condition) {
+        supervisor.await(what, condition);
+    }
+
+    /** Returns the exception for a failed check. */
+    public static CommandException violation(final String problem) {
+        return new CommandException(ExitCode.VIOLATION, problem);
+    }
+
+    private static void startDaemon(final Runnable command) {
+        final Thread thread = new Thread(command, "command");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static Stream<?> expand(final Object... args) {
+        return Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg));
+    }
+
+    private List<String> launcher(final Stream<?> args) {
+        return installation.command(List.of(), args.map(Object::toString).toList());
+    }
+}

@@ -1,0 +1,152 @@
+package io.fencegate.verification.harness.host;
+
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One network namespace per host, each joined by a veth pair to a bridge in the caller's namespace, where the clients run.
+ * The caller must be in private network and mount namespaces. Not thread-safe.
+ */
+public final class Network {
+    /** Stands for the clients where a host number is expected. */
+    public static final int CLIENTS = 99;
+
+    private static final String RATE = "root tbf rate 8kbit burst 1600 latency 2s";
+
+    private final Set<Integer> filtered = new HashSet<>();
+    private final Set<Integer> throttled = new HashSet<>();
+
+    private final IntFunction<String> linkAddress;
+    private final Tunnels tunnels;
+    private int added;
+
+    /** Creates the hosts. */
+    public Network(final int hosts) {
+        this(hosts, false);
+    }
+
+    /** Creates the hosts. With tunnels, {@link #address} is inside them, and faults hit the encrypted packets. */
+    public Network(final int hosts, final boolean hasTunnels) {
+        linkAddress = hasTunnels ? Tunnels::underlayAddress : Network::address;
+        run(CLIENTS, "ip link set lo up");
+        run(CLIENTS, "ip link add name switch type bridge");
+        run(CLIENTS, "ip address add " + linkAddress.apply(CLIENTS) + "/24 dev switch");
+        run(CLIENTS, "ip link set dev switch up");
+        while (added < hosts) {
+            add();
+        }
+        final List<Integer> all = IntStream.concat(IntStream.range(0, hosts), IntStream.of(CLIENTS))
+                .boxed()
+                .toList();
+        tunnels = hasTunnels ? new Tunnels(all) : null;
+    }
+
+    /** Creates a host at an address that no other has had, and returns its number. It gets no tunnel. */
+    public int add() {
+        if (added == CLIENTS) {
+            throw new IllegalStateException("no address is left: hosts=" + added);
+        }
+        final int host = added++;
+        run(CLIENTS, "ip netns add host" + host);
+        run(CLIENTS, "ip link add name port" + host + " type veth peer name eth0 netns host" + host);
+        run(CLIENTS, "ip link set dev port" + host + " master switch up");
+        run(host, "ip address add " + linkAddress.apply(host) + "/24 dev eth0");
+        run(host, "ip link set dev eth0 up");
+        run(host, "ip link set dev lo up");
+        return host;
+    }
+
+    /** Removes a host whose processes have ended. Nothing responds at its address from then on. */
+    public void remove(final int host) {
+        run(CLIENTS, "ip link set dev port" + host + " down");
+    }
+
+    /** Returns why such a network cannot be made here, or null if it can. */
+    public static String obstacle() {
+        final String failure = Shell.failure(
+                "unshare",
+                "--mount",
+                "--net",
+                "--pid",
+                "--fork",
+                "--mount-proc",
+                "sh",
+                "-ec",
+                "mount -t tmpfs probe /run; ip netns add probe; ip link add name switch type bridge;"
+                        + " ip link add name port type veth peer name eth0; nft add table inet probe; tc qdisc add dev port "
+                        + RATE);
+        return failure == null ? null : "needs root, nftables and iproute2: " + failure;
+    }
+
+    /** Returns a host's IP address. */
+    public static String address(final int host) {
+        return "10.26.0." + (host + 1);
+    }
+
+    /** Returns the prefix of a command that is to run on a host. */
+    public static List<String> enter(final int host) {
+        return host == CLIENTS ? List.of() : List.of("nsenter", "--net=/run/netns/host" + host);
+    }
+
+    /** Drops all packets between two groups of hosts. */
+    public void partition(final List<Integer> one, final List<Integer> other) {
+        drop(one, other, 100);
+        drop(other, one, 100);
+    }
+
+    /** Drops a percentage of the packets in one direction. They are dropped on arrival, so senders get no error. */
+    public void drop(final List<Integer> from, final List<Integer> to, final int percent) {
+        final String sources = from.stream().map(linkAddress::apply).collect(Collectors.joining(", "));
+        final String share = percent == 100 ? "" : " numgen random mod 100 lt " + percent;
+        for (final int host : to) {
+            filtered.add(host);
+            run(
+                    host,
+                    "nft add table inet faults ; add chain inet faults input { type filter hook input priority 0 ; } ;"
+                            + " add rule inet faults input ip saddr { " + sources + " }" + share + " drop");
+        }
+    }
+
+    /** Limits a host's link to 1 kB/s in each direction. */
+    public void throttle(final int host) {
+        throttled.add(host);
+        run(host, "tc qdisc add dev eth0 " + RATE);
+        run(CLIENTS, "tc qdisc add dev port" + host + " " + RATE);
+    }
+
+    /** Removes all faults. */
+    public void heal() {
+        filtered.forEach(host -> run(host, "nft delete table inet faults"));
+        filtered.clear();
+        for (final int host : throttled) {
+            run(host, "tc qdisc delete dev eth0 root");
+            run(CLIENTS, "tc qdisc delete dev port" + host + " root");
+        }
+        throttled.clear();
+    }
+
+    /** Adds the traffic of the tunnels, if there are any, to a summary, and checks it. */
+    public void check(final ResultLine summary) {
+        if (tunnels != null) {
+            tunnels.check(summary);
+        }
+    }
+
+    /** Returns the name of a host's link. */
+    static String link(final int host) {
+        return host == CLIENTS ? "switch" : "eth0";
+    }
+
+    /** Runs a command, whose words are separated by spaces, on a host, and returns its output. */
+    static String run(final int host, final String command) {
+        return Shell.output(Stream.concat(enter(host).stream(), Stream.of(command.split(" ")))
+                .toArray(String[]::new));
+    }
+}

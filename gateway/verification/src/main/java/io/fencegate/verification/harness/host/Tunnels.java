@@ -1,0 +1,112 @@
+package io.fencegate.verification.harness.host;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A WireGuard tunnel between every two hosts, set up as docs/security.md shows. The daemons end with the caller's PID
+ * namespace. Not thread-safe.
+ */
+public final class Tunnels {
+    private static final int PORT = 51820;
+    /** What WireGuard over IPv4 leaves of 1,500 bytes. Aeron's datagrams need 1,436, and the default is 1,420. */
+    private static final int MTU = 1440;
+
+    private static final Path DIRECTORY = Path.of("/run/wireguard");
+
+    private final List<Integer> hosts;
+
+    /** Connects hosts whose links are up, and drops every other packet that arrives on those links. */
+    Tunnels(final List<Integer> hosts) {
+        this.hosts = hosts;
+        Shell.run("mkdir", "-p", DIRECTORY.toString());
+        final Map<Integer, String> publicKeys = new TreeMap<>();
+        for (final int host : hosts) {
+            publicKeys.put(host, Shell.output("sh", "-ec", "umask 077; wg genkey | tee " + key(host) + " | wg pubkey"));
+        }
+        hosts.forEach(host -> connect(host, publicKeys));
+    }
+
+    /** Returns why tunnels cannot be made here, or null if they can. */
+    public static String obstacle() {
+        if (!Files.isWritable(Path.of("/dev/net/tun"))) {
+            return "tunnels need /dev/net/tun";
+        }
+        return Shell.tryRun("wireguard-go", "--version") && Shell.tryRun("wg", "--version")
+                ? null
+                : "tunnels need the packages wireguard-go and wireguard-tools";
+    }
+
+    /** Returns a host's address on the link that carries its tunnels. */
+    static String underlayAddress(final int host) {
+        return "10.27.0." + (host + 1);
+    }
+
+    private static void connect(final int host, final Map<Integer, String> publicKeys) {
+        // The daemons' control sockets share one directory, and are named after their devices.
+        final String device = device(host);
+        // In the clients' session, the daemons would share their CPU time, and delay heartbeats on a busy machine.
+        Network.run(host, "setsid --wait wireguard-go " + device);
+        Network.run(host, "wg set " + device + " listen-port " + PORT + " private-key " + key(host));
+        publicKeys.forEach((peer, publicKey) -> {
+            if (peer != host) {
+                Network.run(
+                        host,
+                        "wg set " + device + " peer " + publicKey + " endpoint " + underlayAddress(peer) + ":" + PORT
+                                + " allowed-ips " + Network.address(peer) + "/32");
+            }
+        });
+        Network.run(host, "ip address add " + Network.address(host) + "/24 dev " + device);
+        Network.run(host, "ip link set dev " + device + " mtu " + MTU + " up");
+        final String rule = " add rule inet underlay input iifname " + Network.link(host);
+        Network.run(
+                host,
+                "nft add table inet underlay ; add chain inet underlay input { type filter hook input priority 0 ; } ;"
+                        + rule + " udp dport " + PORT + " accept ;" + rule + " drop");
+    }
+
+    /**
+     * Adds the traffic to a summary.
+     *
+     * @throws CommandException VIOLATION if a tunnel carried nothing, or a packet did not fit its MTU
+     */
+    void check(final ResultLine summary) {
+        long bytes = 0;
+        long fragments = 0;
+        for (final int host : hosts) {
+            long received = 0;
+            for (final String peer :
+                    Network.run(host, "wg show " + device(host) + " transfer").split("\n")) {
+                received += Long.parseLong(peer.split("\t")[1]);
+            }
+            if (received == 0) {
+                throw new CommandException(ExitCode.VIOLATION, "nothing arrived through " + device(host));
+            }
+            bytes += received;
+            final List<String> ip =
+                    Network.run(host, "cat /proc/net/snmp").lines().toList();
+            final int column = List.of(ip.get(0).split(" ")).indexOf("FragCreates");
+            fragments += Long.parseLong(ip.get(1).split(" ")[column]);
+        }
+        summary.with("tunnelKiB", bytes >> 10).with("ipFragments", fragments);
+        if (fragments > 0) {
+            throw new CommandException(
+                    ExitCode.VIOLATION, "datagrams exceeded the tunnels' MTU: mtu=" + MTU + " fragments=" + fragments);
+        }
+    }
+
+    private static String device(final int host) {
+        return "wg" + host;
+    }
+
+    private static Path key(final int host) {
+        return DIRECTORY.resolve(device(host) + ".key");
+    }
+}
