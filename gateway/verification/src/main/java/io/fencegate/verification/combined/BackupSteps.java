@@ -5,6 +5,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
@@ -168,7 +169,7 @@ final class BackupSteps {
         for (final Invocation change : List.of(
                 servers.startCheckpoint(any), product.start("journal", "retain", any, "--before", Long.MAX_VALUE))) {
             if (product.finish(change).process().exitCode() != ExitCode.USAGE.code()) {
-                throw Product.violation(change + " did not refuse a backup: " + change.out() + " " + change.err());
+                throw Checks.violation(change + " did not refuse a backup: " + change.out() + " " + change.err());
             }
         }
         product.verify(all);
@@ -194,7 +195,7 @@ final class BackupSteps {
         partition.pauseLoad();
         final ContentCheck.Range range = ContentCheck.checkJournal(directory.resolve("journal"), partition.model());
         if (range.positionLast() < acknowledged) {
-            throw Product.violation(backup + " ends at position " + range.positionLast() + ", but " + acknowledged
+            throw Checks.violation(backup + " ends at position " + range.positionLast() + ", but " + acknowledged
                     + " was acknowledged before it began: " + backup.out());
         }
         partition.checkRetained(range.positionFirst());

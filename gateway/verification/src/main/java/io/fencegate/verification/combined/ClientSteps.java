@@ -4,10 +4,9 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.verification.combined.client.TimedOutWrites;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Product;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 
 /** Sequences of events that put the client library to the test. Not thread-safe. */
@@ -71,7 +70,7 @@ final class ClientSteps {
             }
             final TimedOutWrites.Outcome outcome = tenure.writeOn();
             if (outcome == TimedOutWrites.Outcome.REFUSED && !isDiskFull) {
-                throw Product.violation("a write has failed after a timeout, although none was refused");
+                throw Checks.violation("a write has failed after a timeout, although none was refused");
             }
             timeoutsSettled += outcome == TimedOutWrites.Outcome.UNKNOWN ? 0 : 1;
         }
@@ -79,13 +78,10 @@ final class ClientSteps {
 
     private TimedOutWrites begin(final FencegateConnection connection, final boolean isDiskFull) {
         final ResourceModel resource = partition.model().resources().get(random.nextInt(PartitionModel.RESOURCES));
-        final List<TimedOutWrites> begun = new ArrayList<>();
-        product.await(
-                "a holder with a short timeout to write",
-                () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random)
-                        .map(begun::add)
-                        .isPresent());
-        return begun.get(0);
+        return product.supervisor()
+                .awaitResult(
+                        "a holder with a short timeout to write",
+                        () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random));
     }
 
     /** Returns how often a holder has learnt from its next write what had become of those that timed out. */

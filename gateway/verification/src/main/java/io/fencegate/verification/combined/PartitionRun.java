@@ -9,6 +9,7 @@ import io.fencegate.verification.combined.client.TokenProbe;
 import io.fencegate.verification.combined.client.WriteLoad;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.deployment.ProxyProcess;
@@ -218,7 +219,7 @@ final class PartitionRun implements AutoCloseable {
             model.allowTrim(positionFirst);
         }
         if (positionFirst > model.trimmedBefore()) {
-            throw Product.violation("history starts at position " + positionFirst
+            throw Checks.violation("history starts at position " + positionFirst
                     + ", but retention was to keep everything from " + model.trimmedBefore());
         }
     }

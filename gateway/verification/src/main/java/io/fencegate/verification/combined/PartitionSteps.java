@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.combined.client.ContentCheck;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ final class PartitionSteps {
             current = "end of " + this;
             finish(totals);
         } catch (final CommandException failed) {
-            throw Product.violation(current + ": " + failed.getMessage());
+            throw Checks.violation(current + ": " + failed.getMessage());
         }
     }
 

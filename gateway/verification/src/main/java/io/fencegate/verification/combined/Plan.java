@@ -2,13 +2,13 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Faults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The settings and steps of one round. Both partitions begin with a single gateway. The first keeps it, and the second
@@ -75,9 +75,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
         if (random.nextInt(3) == 0) {
             settings.put(Settings.JOURNAL_RETAIN_LENGTH.name(), "6m");
         }
-        final List<Step> weighted = Stream.of(Step.values())
-                .flatMap(step -> Collections.nCopies(step.weight(), step).stream())
-                .toList();
+        final List<Step> weighted = Faults.pool(List.of(Step.values()), Step::weight);
         final List<Entry> entries = new ArrayList<>();
         while (entries.size() < count - 1) {
             final Step step = weighted.get(random.nextInt(weighted.size()));

@@ -4,6 +4,7 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Round {
                 sequencer.stop(true);
             }
         } catch (final CommandException failed) {
-            failure.compareAndSet(null, Product.violation("sequencer: " + failed.getMessage()));
+            failure.compareAndSet(null, Checks.violation("sequencer: " + failed.getMessage()));
         } finally {
             Await.until(
                     "the partitions to end",

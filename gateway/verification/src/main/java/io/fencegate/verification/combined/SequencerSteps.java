@@ -2,7 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.TokenProbe;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.host.Snapshot;
 import java.time.Duration;
 import java.util.Random;
@@ -44,7 +44,7 @@ final class SequencerSteps {
         probe.awaitSuccessor(held);
         final Duration elapsed = Duration.ofNanos(System.nanoTime() - requestedNs);
         if (elapsed.compareTo(TTL) < 0) {
-            throw Product.violation(held.resource() + " has two holders: its lease of " + TTL.toMillis()
+            throw Checks.violation(held.resource() + " has two holders: its lease of " + TTL.toMillis()
                     + " ms was granted again after " + elapsed.toMillis() + " ms");
         }
         probe.awaitTokenAbove(held);

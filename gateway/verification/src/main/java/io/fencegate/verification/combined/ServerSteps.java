@@ -1,13 +1,14 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -101,7 +102,7 @@ final class ServerSteps {
             try (FenceLogFiles files = FenceLogFiles.open(journal)) {
                 final long floor = files.checkpoint().floor();
                 if (floor <= ceiling.token()) {
-                    throw Product.violation("the token floor " + floor + " is not above " + ceiling);
+                    throw Checks.violation("the token floor " + floor + " is not above " + ceiling);
                 }
             }
             ceilingsApplied++;
@@ -150,14 +151,7 @@ final class ServerSteps {
 
     /** Runs an action while nodes have SIGSTOP. */
     void whilePaused(final List<Gateway.Node> nodes, final Runnable action) {
-        final List<ChildProcess> processes =
-                nodes.stream().map(node -> node.process().server().process()).toList();
-        processes.forEach(ChildProcess::suspend);
-        try {
-            action.run();
-        } finally {
-            processes.forEach(ChildProcess::resume);
-        }
+        SupervisedServer.whilePaused(nodes.stream().map(Gateway.Node::process).toList(), action);
     }
 
     /** Leaves one disk no byte. A single gateway must keep running, and a member may stop. */
@@ -171,7 +165,7 @@ final class ServerSteps {
         // Sealing a segment frees space, so the disk is filled repeatedly.
         partition.awaitUnderFullLoad("the full disk to take effect", () -> {
             node.disk().fill();
-            return !node.process().server().isAlive() || partition.load().refusedAsFull() > refused;
+            return !node.process().isAlive() || partition.load().refusedAsFull() > refused;
         });
         node.disk().free();
         if (gateway.isReplicated()) {

@@ -68,12 +68,7 @@ final class SharedSequencer {
 
     /** Sends it SIGSTOP, and SIGCONT after a time. */
     synchronized void pause(final long durationMs) {
-        node.server().process().suspend();
-        try {
-            product.supervisor().sleep(durationMs);
-        } finally {
-            node.server().process().resume();
-        }
+        SupervisedServer.whilePaused(List.of(node), () -> product.supervisor().sleep(durationMs));
     }
 
     /** Throws a VIOLATION if it has exited by itself. */

@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined;
 
-import java.util.Locale;
+import io.fencegate.verification.harness.Faults;
 import java.util.function.Consumer;
 
 /** What can happen to a partition while its clients write, delete and follow. */
@@ -64,6 +64,6 @@ enum Step {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Faults.nameOf(this);
     }
 }

@@ -1,7 +1,7 @@
 package io.fencegate.verification.container;
 
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,7 +105,7 @@ public final class OciImage {
 
     private void require(final boolean condition, final String problem) {
         if (!condition) {
-            throw new CommandException(ExitCode.VIOLATION, "the image " + archive + " is invalid: " + problem);
+            throw Checks.violation("the image " + archive + " is invalid: " + problem);
         }
     }
 

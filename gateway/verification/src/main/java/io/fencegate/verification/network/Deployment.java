@@ -8,7 +8,6 @@ import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.harness.server.RaftStatus;
 import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
@@ -35,8 +34,7 @@ public final class Deployment {
 
     private static final Path DRIVER_MEMORY = ROOT.resolve("memory/driver");
 
-    private final Map<Service, List<Member>> members = new EnumMap<>(Service.class);
-    private final Map<Service, ServerCluster> clusters = new EnumMap<>(Service.class);
+    private final Map<Service, ServerCluster<Member>> clusters = new EnumMap<>(Service.class);
     private final List<Clock> clocks = new ArrayList<>();
     private final int size;
     private final Network network;
@@ -76,14 +74,7 @@ public final class Deployment {
                         platform.hasFakeClocks() ? clock(host).environment() : List.of(), List.of());
                 all.add(new Member(service, host, ROOT, launcher, options(service, settings), platform.images()));
             }
-            members.put(service, all);
-            clusters.put(
-                    service,
-                    new ServerCluster(
-                            service.toString(),
-                            size,
-                            host -> all.get(host).server(),
-                            host -> all.get(host).aeronDirectory()));
+            clusters.put(service, new ServerCluster<>(service.toString(), all, host -> all.get(host).aeronDirectory()));
         }
         proxy = besideClients(
                 "proxy",
@@ -152,33 +143,12 @@ public final class Deployment {
         return proxy;
     }
 
-    /** Returns whether a cluster has one leader, and all members are ready, out of elections and committed up to a position. */
-    public boolean isHealthy(final Service service, final long position) {
-        int leaders = 0;
-        for (final Member member : members(service)) {
-            final RaftStatus status = cluster(service).status(member.host());
-            if (!member.isReady() || status.isElecting() || status.commitPosition() < position) {
-                return false;
-            }
-            leaders += status.leads() ? 1 : 0;
-        }
-        return leaders == 1;
-    }
-
-    /** Returns the highest commit position in a cluster. */
-    public long commitPosition(final Service service) {
-        return hosts().stream()
-                .mapToLong(host -> cluster(service).status(host).commitPosition())
-                .max()
-                .orElseThrow();
-    }
-
     /** Returns one line for each member. */
     public List<String> describe() {
         final List<String> lines = new ArrayList<>();
-        members.forEach((service, all) -> all.forEach(
-                member -> lines.add(member + " alive=" + member.server().isAlive() + " ready=" + member.isReady() + " "
-                        + cluster(service).status(member.host()))));
+        clusters.forEach((service, cluster) -> cluster.members().forEach(
+                member -> lines.add(member + " alive=" + member.isAlive() + " ready=" + member.isReady() + " "
+                        + cluster.status(member.host()))));
         return lines;
     }
 
@@ -189,16 +159,18 @@ public final class Deployment {
 
     /** Returns the members of both clusters. */
     public List<Member> members() {
-        return members.values().stream().flatMap(List::stream).toList();
+        return clusters.values().stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .toList();
     }
 
     /** Returns the members of one cluster, by host. */
     public List<Member> members(final Service service) {
-        return members.get(service);
+        return cluster(service).members();
     }
 
     /** Returns a cluster. */
-    public ServerCluster cluster(final Service service) {
+    public ServerCluster<Member> cluster(final Service service) {
         return clusters.get(service);
     }
 

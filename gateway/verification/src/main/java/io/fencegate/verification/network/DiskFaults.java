@@ -23,54 +23,54 @@ final class DiskFaults {
         // The member frees space when it truncates a finished segment, so the disk is filled repeatedly.
         fault.monitor().await(member + " to stop with a full disk", () -> {
             member.disk().fill();
-            return !member.server().isAlive();
+            return !member.isAlive();
         });
         fault.monitor().awaitService();
         member.disk().free();
-        final long position = fault.deployment().commitPosition(fault.service());
+        final long position = fault.cluster().commitPosition();
         fault.monitor()
                 .await(
                         member + " to catch up or exit",
-                        () -> member.isDown() || fault.deployment().isHealthy(fault.service(), position));
+                        () -> member.isDown() || fault.cluster().isHealthy(position));
         member.tolerate();
         if (member.isDown()) {
-            member.server().start();
+            member.start();
         }
     }
 
     static void wipe(final Injection fault) {
-        fault.target().server().kill();
+        fault.target().kill();
         fault.target().disk().wipe();
-        fault.target().server().start();
+        fault.target().start();
     }
 
     /** A gateway member must repair itself. A sequencer node may exit with 4, and then gets an empty directory as the manual says. */
     static void corrupt(final Injection fault) {
         final Member member = fault.target();
-        member.server().kill();
+        member.kill();
         if (fault.service() == Service.GATEWAY && fault.random().nextBoolean()) {
             // The newest segment may be the empty one that is allocated in advance.
             Disk.corrupt(member.journal(), ".cq4", Comparator.naturalOrder(), 2);
         } else {
             Disk.corrupt(member.archive(), ".rec", LOG_ORDER, 1);
         }
-        member.server().start();
+        member.start();
         if (fault.service() == Service.SEQUENCER) {
             member.tolerate(ExitCode.VIOLATION);
             fault.monitor().await(member + " to join or exit", () -> member.isDown() || member.isReady());
             member.tolerate();
             if (member.isDown()) {
                 member.disk().wipe();
-                member.server().start();
+                member.start();
             }
         }
     }
 
     static void purge(final Injection fault) {
-        final ServerCluster cluster = fault.deployment().cluster(fault.service());
-        fault.target().server().kill();
+        final ServerCluster<Member> cluster = fault.cluster();
+        fault.target().kill();
         fault.monitor().awaitService();
-        final long position = fault.deployment().commitPosition(fault.service());
+        final long position = fault.cluster().commitPosition();
         final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
         fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
         fault.monitor()
@@ -79,7 +79,7 @@ final class DiskFaults {
                         () -> others.stream()
                                 .allMatch(host -> cluster.status(host).logStart() > position));
         fault.clients().bulk(null);
-        fault.target().server().start();
+        fault.target().start();
     }
 
     private static long number(final Path segment, final int index) {

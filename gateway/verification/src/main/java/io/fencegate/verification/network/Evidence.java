@@ -21,17 +21,17 @@ final class Evidence {
     /** Writes a thread dump of each running member beside its log. */
     static void dumpThreads(final Deployment deployment) {
         final List<Member> running = deployment.members().stream()
-                .filter(member -> member.server().isAlive())
+                .filter(member -> member.isAlive())
                 .toList();
         running.forEach(member -> Shell.tryRun(
-                "kill", "-QUIT", Long.toString(member.server().process().pid())));
+                "kill", "-QUIT", Long.toString(member.process().pid())));
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DUMP_MS));
         for (final Member member : running) {
             final List<String> lines = new ArrayList<>();
             try {
-                for (String line = member.server().process().poll();
+                for (String line = member.process().poll();
                         line != null;
-                        line = member.server().process().poll()) {
+                        line = member.process().poll()) {
                     lines.add(line);
                 }
             } catch (final CommandException exited) {

@@ -2,6 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Faults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,8 +35,7 @@ record Fault(FaultKind kind, Service service, boolean hitsLeader) {
     static List<Fault> draw(final List<Fault> faults, final int count, final Random random) {
         final List<Fault> drawn = new ArrayList<>();
         while (drawn.size() < count) {
-            final List<Fault> pool = new ArrayList<>();
-            faults.forEach(fault -> pool.addAll(Collections.nCopies(fault.weight(), fault)));
+            final List<Fault> pool = Faults.pool(faults, Fault::weight);
             Collections.shuffle(pool, random);
             drawn.addAll(pool);
         }

@@ -1,6 +1,6 @@
 package io.fencegate.verification.network;
 
-import java.util.Locale;
+import io.fencegate.verification.harness.Faults;
 import java.util.function.Consumer;
 
 /** The faults, each with its weight in a random run when it hits a leader and a follower. A weight of 0 means never. */
@@ -56,6 +56,6 @@ enum FaultKind {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Faults.nameOf(this);
     }
 }

@@ -2,6 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
+import io.fencegate.verification.harness.server.ServerCluster;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,11 @@ record Injection(
         Service service,
         Member target,
         Map<Operation, Long> failover) {
+    /** Returns the cluster that the fault aims at. */
+    ServerCluster<Member> cluster() {
+        return deployment.cluster(service);
+    }
+
     /** Returns the target's host, with random others up to the largest minority. */
     List<Integer> minority() {
         final List<Integer> others = hostsExcept(List.of(target.host()));

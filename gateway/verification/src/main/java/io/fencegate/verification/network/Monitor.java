@@ -1,7 +1,6 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -37,6 +36,10 @@ final class Monitor {
         supervisor.await(what, condition);
     }
 
+    void awaitEach(final Supplier<List<?>> outstanding) {
+        supervisor.awaitEach("the workload", outstanding);
+    }
+
     void sleep(final long durationMs) {
         supervisor.sleep(durationMs);
     }
@@ -59,16 +62,7 @@ final class Monitor {
         sleep(durationMs);
         final Set<Operation> acknowledged = clients.progress().delaysNs().keySet();
         if (!acknowledged.isEmpty()) {
-            throw new CommandException(ExitCode.VIOLATION, "acknowledged without a majority: " + acknowledged);
-        }
-    }
-
-    /** Waits until a list of what has yet to happen is empty. */
-    void awaitEach(final Supplier<List<?>> outstanding) {
-        try {
-            await("the workload", () -> outstanding.get().isEmpty());
-        } catch (final CommandException failed) {
-            throw new CommandException(ExitCode.VIOLATION, failed.getMessage() + "; still no " + outstanding.get());
+            throw Checks.violation("acknowledged without a majority: " + acknowledged);
         }
     }
 
@@ -81,11 +75,11 @@ final class Monitor {
     void awaitCaughtUp() {
         final Map<Service, Long> positions = new EnumMap<>(Service.class);
         for (final Service service : Service.values()) {
-            positions.put(service, deployment.commitPosition(service));
+            positions.put(service, deployment.cluster(service).commitPosition());
         }
         await(
                 "every member to join and catch up",
                 () -> positions.keySet().stream()
-                        .allMatch(service -> deployment.isHealthy(service, positions.get(service))));
+                        .allMatch(service -> deployment.cluster(service).isHealthy( positions.get(service))));
     }
 }

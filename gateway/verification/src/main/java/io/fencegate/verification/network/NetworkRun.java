@@ -82,9 +82,9 @@ final class NetworkRun {
 
     private void start(final Random random) {
         final long fromNs = System.nanoTime();
-        deployment.members().forEach(member -> member.server().start());
-        deployment.proxy().server().start();
-        deployment.driver().server().start();
+        deployment.members().forEach(member -> member.start());
+        deployment.proxy().start();
+        deployment.driver().start();
         monitor.awaitCaughtUp();
         monitor.await(
                 "the proxy and the driver to be ready",
@@ -142,7 +142,7 @@ final class NetworkRun {
         deployment.members(Service.GATEWAY).stream()
                 .sorted(Comparator.comparing(member -> member.host() == leader))
                 .forEach(Member::stop);
-        deployment.members(Service.SEQUENCER).forEach(member -> member.server().kill());
+        deployment.members(Service.SEQUENCER).forEach(member -> member.kill());
     }
 
     /** After a failed fault the journals may lag or be damaged on purpose, so only what the clients saw is judged. */

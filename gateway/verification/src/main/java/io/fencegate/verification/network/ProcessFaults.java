@@ -2,7 +2,6 @@ package io.fencegate.verification.network;
 
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Clock;
-import io.fencegate.verification.harness.server.Server;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -19,47 +18,47 @@ final class ProcessFaults {
 
     static void kill(final Injection fault) {
         final long fromNs = System.nanoTime();
-        fault.target().server().kill();
+        fault.target().kill();
         // Only calls made after the exit prove a failover, but the time counts from the signal.
         final long exitNs = System.nanoTime() - fromNs;
         fault.monitor()
                 .awaitService()
                 .forEach((operation, delayNs) -> fault.failover().put(operation, exitNs + delayNs));
-        fault.target().server().start();
+        fault.target().start();
     }
 
     static void killAll(final Injection fault) {
-        final List<Server> servers = fault.deployment().cluster(fault.service()).members();
+        final List<Member> servers = fault.cluster().members();
         // One signal for all, so that no member sees another one fail.
         Shell.run(Stream.concat(
                         Stream.of("kill", "-KILL"),
                         servers.stream()
                                 .map(server -> Long.toString(server.process().pid())))
                 .toArray(String[]::new));
-        servers.forEach(Server::kill);
-        servers.forEach(Server::start);
+        servers.forEach(Member::kill);
+        servers.forEach(Member::start);
     }
 
     static void rollingRestart(final Injection fault) {
-        for (final Member member : fault.deployment().members(fault.service())) {
+        for (final Member member : fault.cluster().members()) {
             member.stop();
-            member.server().start();
+            member.start();
             fault.monitor().awaitHealthy();
         }
     }
 
     static void pause(final Injection fault) {
-        fault.target().server().process().suspend();
+        fault.target().pause();
         fault.hold();
-        fault.target().server().process().resume();
+        fault.target().resume();
     }
 
     static void longPause(final Injection fault) {
         final long fromNs = System.nanoTime();
-        fault.target().server().process().suspend();
+        fault.target().pause();
         fault.monitor().awaitService();
         fault.monitor().sleep(LONG_PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
-        fault.target().server().process().resume();
+        fault.target().resume();
         // Until it has run for a moment, its counters still show the state from before the pause.
         fault.hold();
     }

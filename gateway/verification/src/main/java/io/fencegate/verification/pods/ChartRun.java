@@ -1,16 +1,15 @@
 package io.fencegate.verification.pods;
 
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.container.OciImage;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Network;
@@ -146,9 +145,7 @@ final class ChartRun {
         supervisor.start(List.of(driver));
         awaitRollout();
         exec(sequencer.pod(0), "sh", "-c", grantRights);
-        final ServerProcess ready =
-                new ServerProcess(driver.server().process(), driver.server().awaitReady());
-        load = new Load(cluster, supervisor, lab.chart(), ready.endpoint(Settings.CLIENT_AERON_DIRECTORY));
+        load = new Load(cluster, supervisor, lab.chart(), driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
     }
 
@@ -171,7 +168,7 @@ final class ChartRun {
         final ChildProcess process = ChildProcess.startCommand("exec", root.resolve("log"), pod.exec(program));
         supervisor.await(List.of(program) + " to end", () -> !process.isAlive());
         if (process.exitCode() != 0) {
-            throw violation(List.of(program) + " exited with " + process.exitCode() + ": "
+            throw Checks.violation(List.of(program) + " exited with " + process.exitCode() + ": "
                     + Shell.output("cat", root.resolve("log/exec.log").toString()));
         }
     }
@@ -198,7 +195,7 @@ final class ChartRun {
                 growthMax[0] = Math.max(growthMax[0], used(survivors.get(i)) - usedBefore[i]);
             }
             if (growthMax[0] > DISK_GROWTH_MAX) {
-                throw violation("a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
+                throw Checks.violation("a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
             }
             return Metrics.highest(survivors, Metrics.COMMITTED) >= from + BUDGETS * Chart.LOG_BUDGET;
         });
@@ -282,9 +279,5 @@ final class ChartRun {
     private static long used(final Pod pod) {
         final File volume = pod.volume(DATA).toFile();
         return volume.getTotalSpace() - volume.getFreeSpace();
-    }
-
-    private static CommandException violation(final String message) {
-        return new CommandException(ExitCode.VIOLATION, message);
     }
 }

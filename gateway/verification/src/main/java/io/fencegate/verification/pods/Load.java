@@ -1,9 +1,8 @@
 package io.fencegate.verification.pods;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Supplier;
 
 /** The clients of {@code chaos network}, which log in with the chart's Secrets here. Not thread-safe. */
 final class Load implements AutoCloseable {
@@ -61,13 +59,13 @@ final class Load implements AutoCloseable {
 
     /** Starts the clients that need the proxy or offsets, once the gateway has offsets. */
     void startProxyClients(final Random random) {
-        awaitEach(() -> {
+        supervisor.awaitEach("the clients", () -> {
             final String reply = tunnel.ask(true, "FG.LIST");
             return reply.startsWith("*") ? List.of() : List.of("list from the proxy, but " + reply);
         });
         final String anonymous = tunnel.ask(false, "FG.LIST");
         if (!anonymous.startsWith("-NOAUTH")) {
-            throw new CommandException(ExitCode.VIOLATION, "without a login, the proxy replied: " + anonymous);
+            throw Checks.violation("without a login, the proxy replied: " + anonymous);
         }
         logs.start(config, tunnel.port(), random);
         usesProxy = true;
@@ -88,7 +86,7 @@ final class Load implements AutoCloseable {
         logs.mark();
         // The round in progress may have begun earlier.
         final long rounds = leases.rounds() + 2;
-        awaitEach(() -> {
+        supervisor.awaitEach("the clients", () -> {
             final List<Object> missing = new ArrayList<>(List.of(Operation.LEASE, Operation.WRITE, Operation.READ));
             missing.removeAll(clients.progress().delaysNs().keySet());
             missing.addAll(usesProxy ? logs.stalled() : List.of());
@@ -99,7 +97,7 @@ final class Load implements AutoCloseable {
 
     /** Stops the clients, once they have met every case that the checks require. */
     void finish() {
-        awaitEach(logs::missing);
+        supervisor.awaitEach("the clients", logs::missing);
         ledgers = clients.stop();
         clients.check();
     }
@@ -120,19 +118,6 @@ final class Load implements AutoCloseable {
         violations.addAll(logs.compare(journal, ledgers, summary));
         summary.with("tlsLogins", tunnel.logins());
         return violations;
-    }
-
-    private void awaitEach(final Supplier<List<?>> outstanding) {
-        final List<Object> last = new ArrayList<>();
-        try {
-            supervisor.await("the clients", () -> {
-                last.clear();
-                last.addAll(outstanding.get());
-                return last.isEmpty();
-            });
-        } catch (final CommandException failed) {
-            throw new CommandException(ExitCode.VIOLATION, failed.getMessage() + "; still no " + last);
-        }
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.fencegate.verification.pods;
 
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class ProxyTunnel implements AutoCloseable {
             tls = context.getSocketFactory();
             listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         } catch (final GeneralSecurityException invalid) {
-            throw new CommandException(ExitCode.VIOLATION, "the proxy's certificate is invalid: " + invalid);
+            throw Checks.violation("the proxy's certificate is invalid: " + invalid);
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -89,7 +89,7 @@ final class ProxyTunnel implements AutoCloseable {
     void route(final List<InetSocketAddress> ready) {
         endpoints = ready;
         if (failure != null) {
-            throw new CommandException(ExitCode.VIOLATION, failure);
+            throw Checks.violation(failure);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.fencegate.verification.pods;
 
-import java.util.Locale;
+import io.fencegate.verification.harness.Faults;
 
 /** The steps of a run, in order. */
 enum Step {
@@ -19,6 +19,6 @@ enum Step {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Faults.nameOf(this);
     }
 }

@@ -7,6 +7,7 @@ import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -133,18 +135,12 @@ final class ProxiesRun {
     /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
     private void inject(final Fault fault) {
         holders.forEach(holder -> holder.keepAppending(true));
-        final int[] target = new int[1];
-        product.await("a remote holder to append", () -> {
-            target[0] =
-                    holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
-            return target[0] >= 0;
-        });
-        final ProxyProcess proxy = proxies.get(target[0]);
+        final ProxyProcess proxy = product.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
         final long failovers = coverage.count(Case.FAILOVER);
         javaClients.recorder().fault(fault + "-" + proxy.process());
         switch (fault) {
             case PAUSE, LONG_PAUSE, PAUSE_AND_KILL ->
-                proxy.process().server().process().suspend();
+                proxy.process().pause();
             case KILL, STOP -> proxy.stop(fault == Fault.STOP);
             default -> {
                 gateway.stop(
@@ -161,13 +157,19 @@ final class ProxiesRun {
             // The proxy wakes up with an old append, while its holder goes on elsewhere or has been replaced.
             holders.forEach(holder -> holder.keepAppending(random.nextBoolean()));
             product.supervisor().sleep(fault == Fault.PAUSE ? random.nextInt(1_000) : LONG_PAUSE_MS);
-            proxy.process().server().process().resume();
+            proxy.process().resume();
         } else if (fault != Fault.KILL_GATEWAY) {
             proxy.stop(false);
             proxy.start();
         }
         holders.forEach(holder -> holder.keepAppending(false));
         awaitProxies();
+    }
+
+    private Optional<ProxyProcess> steadyProxy() {
+        final int index =
+                holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
+        return index < 0 ? Optional.empty() : Optional.of(proxies.get(index));
     }
 
     private void awaitProxies() {
@@ -190,12 +192,12 @@ final class ProxiesRun {
         }
         final Findings findings = Properties.check(history);
         if (!findings.violations().isEmpty()) {
-            throw Product.violation(findings.violations().get(0).toString());
+            throw Checks.violation(findings.violations().get(0).toString());
         }
         CASES.forEach(each -> summary.with(each.toString(), coverage.count(each)));
         for (final Property property : REQUIRED) {
             if (findings.checkedCount(property) == 0) {
-                throw Product.violation("nothing was checked for " + property);
+                throw Checks.violation("nothing was checked for " + property);
             }
             summary.with("checked" + property, findings.checkedCount(property));
         }

@@ -21,6 +21,7 @@ import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ public final class ContentCheck {
             ledger.checkState("a new standby of " + source, standby.nextOffset(), state.digest());
             return true;
         } catch (final HistoryTrimmedException noSnapshot) {
-            throw Product.violation("a new standby of " + source + " has failed: " + noSnapshot.getMessage());
+            throw Checks.violation("a new standby of " + source + " has failed: " + noSnapshot.getMessage());
         }
     }
 
@@ -156,7 +157,7 @@ public final class ContentCheck {
                 // Automatic retention can overtake a replay.
                 return false;
             }
-            throw Product.violation(source + " cannot serve " + name + ": " + failed.getMessage());
+            throw Checks.violation(source + " cannot serve " + name + ": " + failed.getMessage());
         }
     }
 
@@ -206,7 +207,7 @@ public final class ContentCheck {
             } catch (final JournalTrimmedException overtaken) {
                 // Automatic retention was faster.
             } catch (final JournalCorruptException damaged) {
-                throw Product.violation("the journal " + journal + " cannot be read: " + damaged.getMessage());
+                throw Checks.violation("the journal " + journal + " cannot be read: " + damaged.getMessage());
             }
         }
     }
@@ -242,7 +243,7 @@ public final class ContentCheck {
                         range.positionLast);
             }
             if (!records.isEmpty()) {
-                throw Product.violation("the journal " + journal + " has records of other names: " + records.keySet());
+                throw Checks.violation("the journal " + journal + " has records of other names: " + records.keySet());
             }
             return range;
         }

@@ -3,6 +3,7 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Product;
@@ -52,7 +53,7 @@ public final class Follower implements AutoCloseable {
     /** Checks that it has printed every record up to its last one, in order and once, and returns their number. */
     public int checkPrinted() {
         if (!printed.isEmpty() && printed.get(0).position() < positionFrom) {
-            throw Product.violation(this + " printed an earlier record: " + printed.get(0));
+            throw Checks.violation(this + " printed an earlier record: " + printed.get(0));
         }
         resource.checkHistory(toString(), printed, positionFrom, positionPrinted());
         return printed.size();
@@ -73,7 +74,7 @@ public final class Follower implements AutoCloseable {
         final int exitCode = invocation.process().exitCode();
         final String output = refusal + " " + invocation.err();
         if (exitCode != ExitCode.REFUSED.code() || !output.contains("TRIMMED") || positionPrinted() >= positionFirst) {
-            throw Product.violation(this + " exited with " + exitCode + " after position " + positionPrinted()
+            throw Checks.violation(this + " exited with " + exitCode + " after position " + positionPrinted()
                     + ", and history starts at " + positionFirst + ": " + output);
         }
     }

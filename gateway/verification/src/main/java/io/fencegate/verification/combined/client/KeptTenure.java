@@ -5,7 +5,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.verification.combined.model.LogModel;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.List;
 import java.util.Random;
 
@@ -53,10 +53,10 @@ final class KeptTenure implements AutoCloseable {
         final String write = "a write to " + model.name() + " at offset " + wrong + " instead of " + next;
         try {
             held.writeAtomicIfNext(wrong, batches.small());
-            throw Product.violation(write + " was accepted");
+            throw Checks.violation(write + " was accepted");
         } catch (final OffsetMismatchException refused) {
             if (refused.nextOffset() != next) {
-                throw Product.violation(write + " was refused with another offset: " + refused.getMessage());
+                throw Checks.violation(write + " was refused with another offset: " + refused.getMessage());
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.fencegate.verification.combined.client;
 
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -41,7 +41,7 @@ final class LoadThread implements AutoCloseable {
     /** Throws a VIOLATION if the work has failed. */
     void check() {
         if (failure != null) {
-            throw Product.violation("the writer " + thread.getName() + " failed: " + failure);
+            throw Checks.violation("the writer " + thread.getName() + " failed: " + failure);
         }
     }
 

@@ -7,7 +7,7 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.ProxyProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,7 +196,7 @@ public final class LogLoad {
         } catch (final NotReachableException electing) {
             return false;
         } catch (final RefusedException | GatewayWentBackException stopped) {
-            throw Product.violation("a reader of a kept resource has stopped: " + stopped.getMessage());
+            throw Checks.violation("a reader of a kept resource has stopped: " + stopped.getMessage());
         }
     }
 
@@ -204,7 +204,7 @@ public final class LogLoad {
     public boolean hasNoticedRestore() {
         final Throwable failure = ledger.failureOfOlder();
         if (failure != null && !(failure instanceof GatewayWentBackException)) {
-            throw Product.violation("a standby has stopped for another reason than the restore: " + failure);
+            throw Checks.violation("a standby has stopped for another reason than the restore: " + failure);
         }
         return failure != null;
     }

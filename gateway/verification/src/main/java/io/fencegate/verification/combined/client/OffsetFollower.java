@@ -8,7 +8,7 @@ import io.fencegate.client.log.LogRecord;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -41,11 +41,11 @@ final class OffsetFollower implements AutoCloseable {
             if (failure instanceof HistoryTrimmedException trimmed) {
                 throw trimmed;
             } else if (failure != null) {
-                throw Product.violation(this + " has failed: " + failure);
+                throw Checks.violation(this + " has failed: " + failure);
             }
         } catch (final HistoryTrimmedException trimmed) {
             if (trimmed.firstOffset() <= model.skipChunks(offsetNext)) {
-                throw Product.violation(this + " has missed no record, but was refused: " + trimmed.getMessage());
+                throw Checks.violation(this + " has missed no record, but was refused: " + trimmed.getMessage());
             }
             model.checkFirst(toString(), trimmed.firstOffset(), Long.MAX_VALUE);
             offsetNext = trimmed.firstOffset();
@@ -64,7 +64,7 @@ final class OffsetFollower implements AutoCloseable {
 
     private void onRecord(final LogRecord record) {
         if (record.offset() != model.skipChunks(offsetNext)) {
-            throw Product.violation(this + " has got offset " + record.offset());
+            throw Checks.violation(this + " has got offset " + record.offset());
         }
         final StoredRecord stored = new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload()));
         model.checkRecord(toString(), new OffsetRecord(record.offset(), stored, false, record.isLastOfBatch()));

@@ -11,7 +11,7 @@ import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,16 +48,16 @@ record OffsetView(List<OffsetRecord> records, long offsetNext, boolean isRefused
         final String what = source + " has offsets " + first + " to " + all.offsetNext + " of " + name + ", but ";
         for (int i = 0; i < all.records.size(); i++) {
             if (all.records.get(i).offset() != first + i) {
-                throw Product.violation(what + "returns " + all.records.get(i) + " for offset " + (first + i));
+                throw Checks.violation(what + "returns " + all.records.get(i) + " for offset " + (first + i));
             }
         }
         for (int i = 0; i < starts.size(); i++) {
             if (!parts.get(i).equals(all.from(starts.get(i)))) {
-                throw Product.violation(what + "a read from " + starts.get(i) + " returns " + parts.get(i));
+                throw Checks.violation(what + "a read from " + starts.get(i) + " returns " + parts.get(i));
             }
         }
         if (all.isRefused || !all.isListedAs(listed, isKept)) {
-            throw Product.violation(what + "lists " + listed + " for " + all);
+            throw Checks.violation(what + "lists " + listed + " for " + all);
         }
         return Optional.of(all);
     }

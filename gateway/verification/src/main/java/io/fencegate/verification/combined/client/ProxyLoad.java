@@ -4,7 +4,7 @@ import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -118,7 +118,7 @@ final class ProxyLoad {
         long next = from;
         for (final Replies.Entry record : records) {
             if (record.offset() != next++) {
-                throw Product.violation(source + " returns offset " + record.offset() + " instead of " + (next - 1));
+                throw Checks.violation(source + " returns offset " + record.offset() + " instead of " + (next - 1));
             }
             model.checkRecord(
                     source,
@@ -126,7 +126,7 @@ final class ProxyLoad {
                     new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload())));
         }
         if (next < to) {
-            throw Product.violation(source + " ends at offset " + next + " instead of " + to);
+            throw Checks.violation(source + " ends at offset " + next + " instead of " + to);
         }
     }
 
@@ -134,7 +134,7 @@ final class ProxyLoad {
         if (mayReportRestore && failed.verdict().equals("GATEWAY_WENT_BACK")) {
             mayReportRestore = false;
         } else if (!REFUSED.contains(failed.verdict()) && !UNANSWERED.contains(failed.verdict())) {
-            throw Product.violation("the proxy replied: " + failed.getMessage());
+            throw Checks.violation("the proxy replied: " + failed.getMessage());
         }
     }
 }

@@ -4,7 +4,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.shedlock.FencegateLockProvider;
 import io.fencegate.verification.combined.model.PartitionModel;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ final class TickLoad {
             final Duration waited = Duration.ofNanos(System.nanoTime() - fromNs);
             // With so short a minimum, the sequencer cannot always rule out that a late grant repeats the tick.
             if (waited.compareTo(WriteLoad.TIMEOUT) < 0 && !gaveUp.getMessage().contains("delayMs=")) {
-                throw Product.violation("a tick was dropped after " + waited.toMillis() + " ms: " + gaveUp);
+                throw Checks.violation("a tick was dropped after " + waited.toMillis() + " ms: " + gaveUp);
             }
             throw gaveUp;
         }
@@ -115,7 +115,7 @@ final class TickLoad {
         final long token = FencegateLockProvider.token();
         final long distanceMaxNs = System.nanoTime() - lastRequestedNs;
         if (ticks() > 0 && distanceMaxNs < AT_LEAST.toNanos()) {
-            throw Product.violation("two grants were closer than the minimum hold time: resource=" + name + " tokens="
+            throw Checks.violation("two grants were closer than the minimum hold time: resource=" + name + " tokens="
                     + lastToken + "," + token + " distanceMaxMs=" + TimeUnit.NANOSECONDS.toMillis(distanceMaxNs)
                     + " minimumMs=" + AT_LEAST.toMillis());
         }
@@ -133,7 +133,7 @@ final class TickLoad {
     private void checkExcluded(final int instance) throws InterruptedException {
         Thread.sleep(2 * AT_LEAST.toMillis());
         if (tryLock(instance).isPresent()) {
-            throw Product.violation("a job has started during a run whose connection was closed: resource=" + name);
+            throw Checks.violation("a job has started during a run whose connection was closed: resource=" + name);
         }
     }
 }

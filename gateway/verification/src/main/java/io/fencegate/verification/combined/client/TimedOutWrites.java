@@ -13,7 +13,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
@@ -103,7 +103,7 @@ public final class TimedOutWrites implements AutoCloseable {
                 final Receipt receipt = random.nextBoolean()
                         ? held.write(payload)
                         : held.writeAsync(payload).join();
-                throw Product.violation("a paused gateway has acknowledged " + receipt);
+                throw Checks.violation("a paused gateway has acknowledged " + receipt);
             } catch (final WriteUnansweredException expected) {
                 offsetNext++;
             } catch (final CompletionException failed) {
@@ -153,7 +153,7 @@ public final class TimedOutWrites implements AutoCloseable {
             throw notWritten;
         }
         if (receipt.offset() != offsetNext++) {
-            throw Product.violation("a write has overtaken one that timed out, without an exception: resource="
+            throw Checks.violation("a write has overtaken one that timed out, without an exception: resource="
                     + resource.name() + " offset=" + receipt.offset() + " instead of " + (offsetNext - 1));
         }
         write.onOffset(receipt.offset());
@@ -174,7 +174,7 @@ public final class TimedOutWrites implements AutoCloseable {
             held.close();
         } catch (final FencegateException failed) {
             if (outcome == Outcome.STORED) {
-                throw Product.violation("a release has thrown, although every write is stored: " + failed);
+                throw Checks.violation("a release has thrown, although every write is stored: " + failed);
             }
         }
     }

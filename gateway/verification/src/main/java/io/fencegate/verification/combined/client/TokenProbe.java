@@ -9,12 +9,11 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,7 +60,7 @@ public final class TokenProbe {
             } catch (final StaleTokenException refused) {
                 return true;
             }
-            throw Product.violation(
+            throw Checks.violation(
                     "a fenced token was accepted: resource=" + stale.resource() + " token=" + stale.token());
         });
         staleRefused++;
@@ -116,16 +115,14 @@ public final class TokenProbe {
     }
 
     private <T> T await(final String what, final ClientConfig own, final Function<FencegateClient, Optional<T>> call) {
-        final List<T> results = new ArrayList<>();
         try (FencegateClient client = FencegateClient.connectLazily(own)) {
-            product.await(what, () -> {
+            return product.supervisor().awaitResult(what, () -> {
                 try {
-                    return call.apply(client).map(results::add).isPresent();
+                    return call.apply(client);
                 } catch (final NotReachableException electing) {
-                    return false;
+                    return Optional.empty();
                 }
             });
         }
-        return results.get(0);
     }
 }

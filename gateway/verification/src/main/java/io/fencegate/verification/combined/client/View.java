@@ -12,7 +12,7 @@ import io.fencegate.client.log.Offsets;
 import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
 
@@ -121,7 +121,7 @@ final class View implements AutoCloseable {
         final StoredRecord stored = new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload()));
         final OffsetRecord next = new OffsetRecord(record.offset(), stored, false, record.isLastOfBatch());
         if (last == null ? !history.mayStartWith(next) : !history.mayContinueWith(last, next)) {
-            throw Product.violation(this + " has got a record of another history, or after a gap: " + next);
+            throw Checks.violation(this + " has got a record of another history, or after a gap: " + next);
         }
         last = next;
         counts.records.incrementAndGet();
@@ -129,7 +129,7 @@ final class View implements AutoCloseable {
 
     private void restart(final boolean isExplained, final RuntimeException refusal) {
         if (!isExplained) {
-            throw Product.violation(this + " has missed nothing, but was refused: " + refusal);
+            throw Checks.violation(this + " has missed nothing, but was refused: " + refusal);
         }
         close();
         last = null;

@@ -14,7 +14,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.Checks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -229,14 +229,14 @@ public final class WriteLoad implements AutoCloseable {
             startWrites(held, resource, count, outcomes);
         } catch (final RuntimeException thrown) {
             if (failureOf(outcomes) == null && count > 0 && outcomes.size() == count) {
-                throw Product.violation("a release has thrown, although every write was acknowledged: " + thrown);
+                throw Checks.violation("a release has thrown, although every write was acknowledged: " + thrown);
             }
             throw thrown;
         }
         final Throwable failure = failureOf(outcomes);
         // A release waits for the outcome of a write whose future has timed out.
         if (failure != null && !(failure instanceof WriteUnansweredException)) {
-            throw Product.violation("a block has ended normally, although one of its writes has failed: " + failure);
+            throw Checks.violation("a block has ended normally, although one of its writes has failed: " + failure);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.fencegate.verification.combined.model;
 
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -287,6 +287,6 @@ public final class LogModel implements History {
     }
 
     private CommandException violation(final String source, final String problem) {
-        return new CommandException(ExitCode.VIOLATION, source + " " + problem + ": resource=" + name);
+        return Checks.violation(source + " " + problem + ": resource=" + name);
     }
 }

@@ -1,11 +1,10 @@
 package io.fencegate.verification.harness.client;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.History;
@@ -89,7 +88,7 @@ public final class Clients {
     /** Throws a VIOLATION if a client has had an unexpected exception. */
     public void check() {
         if (failure.get() != null) {
-            throw new CommandException(ExitCode.VIOLATION, failure.get());
+            throw Checks.violation(failure.get());
         }
     }
 

@@ -192,13 +192,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Stops some nodes, with SIGTERM or SIGKILL. */
     public void stop(final List<Node> stopped, final boolean isClean) {
-        for (final Node node : stopped) {
-            if (isClean && node.process.isReady()) {
-                node.process.stop();
-            } else if (!node.process.isDown()) {
-                node.process.kill();
-            }
-        }
+        stopped.forEach(node -> node.process.stop(isClean));
     }
 
     /** Ends all of its processes, and keeps its disks. */

@@ -2,6 +2,7 @@ package io.fencegate.verification.harness.deployment;
 
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.output.CommandException;
+import io.fencegate.verification.harness.Checks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ public final class Invocation {
     /** Throws a VIOLATION unless the finished command has exited with 0. */
     public Invocation requireSuccess() {
         if (process.exitCode() != 0) {
-            throw Product.violation(this + " exited with " + process.exitCode() + ": " + out() + " " + err());
+            throw Checks.violation(this + " exited with " + process.exitCode() + ": " + out() + " " + err());
         }
         return this;
     }
@@ -80,7 +81,7 @@ public final class Invocation {
     public static String field(final String json, final String name) {
         final Matcher value = Pattern.compile("\"" + name + "\":\"?([^\",}]*)").matcher(json);
         if (!value.find()) {
-            throw Product.violation("the output lacks the field " + name + ": " + json);
+            throw Checks.violation("the output lacks the field " + name + ": " + json);
         }
         return value.group(1);
     }

@@ -6,10 +6,9 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -95,7 +94,7 @@ public final class Product {
                         sealKey()),
                 options,
                 List.of());
-        sequencer.server().start();
+        sequencer.start();
         return sequencer;
     }
 
@@ -142,7 +141,7 @@ public final class Product {
                 CompletableFuture.supplyAsync(() -> Fencegate.run(terminal, words), Product::startDaemon);
         await(description + " to end", exitCode::isDone);
         if (exitCode.join() != 0) {
-            throw violation(description + " exited with " + exitCode.join() + ": " + out.toString(UTF_8) + " "
+            throw Checks.violation(description + " exited with " + exitCode.join() + ": " + out.toString(UTF_8) + " "
                     + err.toString(UTF_8));
         }
         return out.toString(UTF_8);
@@ -178,11 +177,6 @@ public final class Product {
     /** Waits for a condition, as the supervisor does. */
     public void await(final String what, final BooleanSupplier condition) {
         supervisor.await(what, condition);
-    }
-
-    /** Returns the exception for a failed check. */
-    public static CommandException violation(final String problem) {
-        return new CommandException(ExitCode.VIOLATION, problem);
     }
 
     private static void startDaemon(final Runnable command) {

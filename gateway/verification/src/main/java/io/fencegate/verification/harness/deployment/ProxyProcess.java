@@ -36,15 +36,11 @@ public final class ProxyProcess {
 
     /** Starts it, without waiting. */
     public void start() {
-        process.server().start();
+        process.start();
     }
 
     /** Stops it with SIGTERM, after which it must exit with 0, or with SIGKILL. */
     public void stop(final boolean isClean) {
-        if (isClean && process.isReady()) {
-            process.stop();
-        } else if (!process.isDown()) {
-            process.kill();
-        }
+        process.stop(isClean);
     }
 }

@@ -1,6 +1,7 @@
 package io.fencegate.verification.harness.deployment;
 
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class Refusals {
     public Advice ofInit(final Gateway gateway, final Gateway.Node node) {
         final Invocation init = product.finish(product.start(gateway.initArguments(node)));
         if (init.process().exitCode() != ExitCode.REFUSED.code()) {
-            throw Product.violation(init + " did not refuse " + node.process() + ": " + init.out() + " " + init.err());
+            throw Checks.violation(init + " did not refuse " + node.process() + ": " + init.out() + " " + init.err());
         }
         return require(gateway, init.err());
     }
@@ -44,11 +45,11 @@ public final class Refusals {
         gateway.startDriver();
         for (final SupervisedServer process : processes) {
             process.tolerate(ExitCode.USAGE);
-            process.server().start();
+            process.start();
         }
         product.await(processes + " to be refused", () -> {
             processes.stream().filter(SupervisedServer::isReady).findAny().ifPresent(served -> {
-                throw Product.violation(served + " serves from a directory that is out of date");
+                throw Checks.violation(served + " serves from a directory that is out of date");
             });
             return processes.stream()
                     .allMatch(process ->
@@ -83,7 +84,7 @@ public final class Refusals {
 
     private Advice require(final Gateway gateway, final String refusal) {
         final String command =
-                find(refusal).orElseThrow(() -> Product.violation("a refusal names no command: " + refusal));
+                find(refusal).orElseThrow(() -> Checks.violation("a refusal names no command: " + refusal));
         count++;
         return new Advice(gateway, List.of(command.split(" ")));
     }

@@ -1,7 +1,7 @@
 package io.fencegate.verification.harness.host;
 
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class Tunnels {
                 received += Long.parseLong(peer.split("\t")[1]);
             }
             if (received == 0) {
-                throw new CommandException(ExitCode.VIOLATION, "nothing arrived through " + device(host));
+                throw Checks.violation("nothing arrived through " + device(host));
             }
             bytes += received;
             final List<String> ip =
@@ -97,8 +97,7 @@ public final class Tunnels {
         }
         summary.with("tunnelKiB", bytes >> 10).with("ipFragments", fragments);
         if (fragments > 0) {
-            throw new CommandException(
-                    ExitCode.VIOLATION, "datagrams exceeded the tunnels' MTU: mtu=" + MTU + " fragments=" + fragments);
+            throw Checks.violation("datagrams exceeded the tunnels' MTU: mtu=" + MTU + " fragments=" + fragments);
         }
     }
 

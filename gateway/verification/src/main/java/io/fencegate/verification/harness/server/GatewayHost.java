@@ -11,10 +11,10 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Checks;
 import java.io.File;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
@@ -43,13 +43,13 @@ public final class GatewayHost implements AutoCloseable {
     private final MediaDriver driver;
     private final MappedByteBuffer driverFile;
     private final SealKey key;
+    private final SupervisedServer gateway;
     private final List<String> settings = new ArrayList<>();
     private final List<String> flags = new ArrayList<>(ChildProcess.flags());
     private final Set<Long> strangers = new HashSet<>();
     private final Set<Path> served = new HashSet<>();
     private Path journalNow;
     private ChildProcess standby;
-    private final Server gateway = new Server(this::takeStandby);
 
     /**
      * Starts the media driver.
@@ -59,6 +59,7 @@ public final class GatewayHost implements AutoCloseable {
      */
     public GatewayHost(final LocalDeployment stage, final List<String> settings) {
         this.stage = stage;
+        gateway = new SupervisedServer("gateway", stage.directory().resolve("log"), this::takeStandby);
         flags.add(QUICK_COMPILER_ONLY);
         final Path keyFile = DataDirectory.sealKey(stage.directory());
         key = SealKeyFile.create(keyFile);
@@ -134,14 +135,14 @@ public final class GatewayHost implements AutoCloseable {
     public boolean isReady() {
         try {
             // Once ready, the process is still polled so that an exit is noticed.
-            final boolean isReady = gateway.isReady();
+            final boolean isReady = gateway.pollReady();
             if (isReady) {
                 gateway.process().poll();
                 served.add(journalNow);
             }
             return isReady;
         } catch (final CommandException ended) {
-            throw new CommandException(ExitCode.VIOLATION, "a gateway does not serve: " + ended.getMessage());
+            throw Checks.violation("a gateway does not serve: " + ended.getMessage());
         }
     }
 
@@ -153,7 +154,7 @@ public final class GatewayHost implements AutoCloseable {
 
     /** Asks the gateway to end in good order. */
     public void end() {
-        gateway.stop();
+        gateway.process().close();
         bury();
     }
 

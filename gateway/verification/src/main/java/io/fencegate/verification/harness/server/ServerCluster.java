@@ -6,36 +6,31 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The members of one Raft cluster, each a process. Not thread-safe. */
-public final class ServerCluster {
+/**
+ * The members of one Raft cluster, each a process. Not thread-safe.
+ *
+ * @param <S> the type of its members
+ */
+public final class ServerCluster<S extends SupervisedServer> {
     private final String name;
-    private final List<Server> members;
+    private final List<S> members;
     private final IntFunction<Path> aeronDirectory;
 
-    /** Creates a stopped cluster from each member's server and the directory of its media driver. */
-    public ServerCluster(
-            final String name,
-            final int size,
-            final IntFunction<Server> member,
-            final IntFunction<Path> aeronDirectory) {
+    /** Creates a cluster from its members and the directory of each one's media driver. */
+    public ServerCluster(final String name, final List<S> members, final IntFunction<Path> aeronDirectory) {
         this.name = name;
+        this.members = members;
         this.aeronDirectory = aeronDirectory;
-        members = IntStream.range(0, size).mapToObj(member).toList();
     }
 
     /** Returns the members in order. */
-    public List<Server> members() {
+    public List<S> members() {
         return members;
-    }
-
-    /** Returns one member. */
-    public Server member(final int index) {
-        return members.get(index);
     }
 
     /** Returns a member's own view of its state. */
     public RaftStatus status(final int index) {
-        final Server member = member(index);
+        final S member = members.get(index);
         return member.isAlive()
                 ? RaftStatus.read(aeronDirectory.apply(index), member.process().pid())
                 : RaftStatus.UNKNOWN;
@@ -46,21 +41,35 @@ public final class ServerCluster {
         return status(index).leads();
     }
 
-    /** Returns the first member that considers itself the leader, or -1. */
-    public int leader() {
-        return IntStream.range(0, members.size())
-                .filter(this::leads)
-                .findFirst()
-                .orElse(-1);
-    }
-
-    /** Waits for a leader and returns its index. */
+    /** Waits until a member considers itself the leader, and returns the first that does. */
     public int awaitLeader() {
         final int[] leader = {-1};
         Await.until("a leader of the " + name, () -> {
-            leader[0] = leader();
+            leader[0] = indexes().filter(this::leads).findFirst().orElse(-1);
             return leader[0] >= 0;
         });
         return leader[0];
+    }
+
+    /** Returns whether there is one leader, and all members are ready, out of elections and committed up to a position. */
+    public boolean isHealthy(final long position) {
+        int leaders = 0;
+        for (int index = 0; index < members.size(); index++) {
+            final RaftStatus status = status(index);
+            if (!members.get(index).isReady() || status.isElecting() || status.commitPosition() < position) {
+                return false;
+            }
+            leaders += status.leads() ? 1 : 0;
+        }
+        return leaders == 1;
+    }
+
+    /** Returns the highest commit position. */
+    public long commitPosition() {
+        return indexes().mapToLong(index -> status(index).commitPosition()).max().orElseThrow();
+    }
+
+    private IntStream indexes() {
+        return IntStream.range(0, members.size());
     }
 }

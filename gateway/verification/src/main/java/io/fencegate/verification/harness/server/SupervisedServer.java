@@ -1,9 +1,12 @@
 package io.fencegate.verification.harness.server;
 
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.app.process.ServerProcess;
+import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Checks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,20 +20,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A server with a supervisor that acts as its systemd unit does. Not thread-safe. */
+/**
+ * A server process, and the faults that can hit it. While a {@link Supervisor} watches it, it is restarted as its
+ * systemd unit would restart it. Not thread-safe.
+ */
 public class SupervisedServer {
     /** RestartSec of the shipped units. */
     private static final long RESTART_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long READY_TIMEOUT_MS = 60_000;
+    private static final String READY = "READY";
 
     private final String name;
     private final Path logs;
     private final Supplier<ChildProcess> launcher;
-    private final Server server = new Server(this::launch);
     private final List<Integer> exits = new ArrayList<>();
 
     private Set<ExitCode> toleratedExits = Set.of();
+    private ChildProcess process;
+    private String readyLine;
+    private boolean isWanted;
     private long logOffset;
     private long exitedNs;
     private boolean isRestartDue;
@@ -47,7 +57,6 @@ public class SupervisedServer {
     }
 
     /** Creates a stopped server. The launcher is called for each start, and must log to {@code NAME.log} in {@code logs}. */
-    @SuppressWarnings("this-escape")
     public SupervisedServer(final String name, final Path logs, final Supplier<ChildProcess> launcher) {
         this.name = name;
         this.logs = logs;
@@ -65,10 +74,13 @@ public class SupervisedServer {
         };
     }
 
-    private ChildProcess launch() {
+    /** Starts a new process without waiting for it. */
+    public void start() {
         isRestartDue = false;
         logOffset = log().toFile().length();
-        return launcher.get();
+        process = launcher.get();
+        readyLine = null;
+        isWanted = true;
     }
 
     /**
@@ -78,16 +90,15 @@ public class SupervisedServer {
      */
     public void supervise() {
         if (isRestartDue && System.nanoTime() - exitedNs > RESTART_DELAY_NS) {
-            server.start();
-        } else if (server.hasExited()) {
-            final int code = server.process().exitCode();
-            server.kill();
+            start();
+        } else if (isWanted && !process.isAlive()) {
+            final int code = process.exitCode();
+            kill();
             exits.add(code);
             exitedNs = System.nanoTime();
             isRestartDue = code == ExitCode.LOST.code();
             if (!isRestartDue && toleratedExits.stream().noneMatch(exit -> exit.code() == code)) {
-                throw new CommandException(
-                        ExitCode.VIOLATION, name + " exited with " + code + "; its log ends: " + logTail());
+                throw Checks.violation(name + " exited with " + code + "; its log ends: " + logTail());
             }
         }
     }
@@ -99,21 +110,49 @@ public class SupervisedServer {
      */
     public void stop() {
         final long deadlineNs = System.nanoTime() + STOP_TIMEOUT_NS;
-        ProcessHandle.of(server.process().pid()).ifPresent(ProcessHandle::destroy);
-        Await.until(name + " to exit", () -> !server.isAlive() || System.nanoTime() - deadlineNs > 0);
-        server.kill();
-        if (server.process().exitCode() != 0) {
-            throw new CommandException(
-                    ExitCode.VIOLATION,
-                    name + " exited with " + server.process().exitCode() + " after SIGTERM; its log ends: "
+        ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
+        Await.until(name + " to exit", () -> !isAlive() || System.nanoTime() - deadlineNs > 0);
+        kill();
+        if (process.exitCode() != 0) {
+            throw Checks.violation(name + " exited with " + process.exitCode() + " after SIGTERM; its log ends: "
                             + logTail());
         }
     }
 
-    /** Sends SIGKILL, and cancels a restart that is due. */
+    /** Like {@link #stop()} if that is asked for and the server is ready. Otherwise kills it, unless it is down. */
+    public void stop(final boolean isClean) {
+        if (isClean && isReady()) {
+            stop();
+        } else if (!isDown()) {
+            kill();
+        }
+    }
+
+    /** Sends SIGKILL, waits for the exit, and cancels a restart that is due. */
     public void kill() {
         isRestartDue = false;
-        server.kill();
+        isWanted = false;
+        process.kill();
+    }
+
+    /** Sends SIGSTOP, and waits until every thread has stopped. */
+    public void pause() {
+        process.suspend();
+    }
+
+    /** Sends SIGCONT. */
+    public void resume() {
+        process.resume();
+    }
+
+    /** Runs an action while servers are paused. */
+    public static void whilePaused(final List<? extends SupervisedServer> servers, final Runnable action) {
+        servers.forEach(SupervisedServer::pause);
+        try {
+            action.run();
+        } finally {
+            servers.forEach(SupervisedServer::resume);
+        }
     }
 
     /** Sets the exit codes after which the server stays down without failing the run. */
@@ -124,16 +163,49 @@ public class SupervisedServer {
     /** Returns whether the server runs and has printed READY. */
     public boolean isReady() {
         try {
-            return server.isAlive() && server.isReady();
+            return isAlive() && pollReady();
         } catch (final CommandException justExited) {
             return false;
         }
     }
 
+    /**
+     * Returns whether the current process has printed READY.
+     *
+     * @throws CommandException NOT_REACHABLE if it exited before that
+     */
+    boolean pollReady() {
+        while (readyLine == null) {
+            final String line = process.poll();
+            if (line == null) {
+                return false;
+            }
+            readyLine = line.startsWith(READY) ? line : null;
+        }
+        return true;
+    }
+
+    /**
+     * Waits for the READY line, and returns the value of a client setting in it.
+     *
+     * @throws CommandException NOT_REACHABLE if the process exits, or prints nothing for a minute
+     */
+    public String awaitEndpoint(final Setting<?> setting) {
+        while (readyLine == null) {
+            final String line = process.await(READY_TIMEOUT_MS);
+            readyLine = line.startsWith(READY) ? line : null;
+        }
+        return new ServerProcess(process, readyLine).endpoint(setting);
+    }
+
+    /** Returns whether the process exists, running or paused. */
+    public boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
     /** Returns whether the server is down and its supervisor will not restart it. */
     public boolean isDown() {
-        final boolean isAlive = server.isAlive();
-        return !isAlive && !server.hasExited() && !isRestartDue;
+        return !isAlive() && !isWanted && !isRestartDue;
     }
 
     /** Returns and forgets the codes with which the server has exited by itself. */
@@ -143,9 +215,9 @@ public class SupervisedServer {
         return taken;
     }
 
-    /** Returns the process. */
-    public Server server() {
-        return server;
+    /** Returns the current or last process. */
+    public ChildProcess process() {
+        return process;
     }
 
     /** Returns what the current or last process has logged. */
@@ -158,7 +230,8 @@ public class SupervisedServer {
         }
     }
 
-    private List<String> logTail() {
+    /** Returns the last lines of {@link #logOfRun}. */
+    public List<String> logTail() {
         final List<String> lines = logOfRun().lines().toList();
         return lines.subList(Math.max(0, lines.size() - 3), lines.size());
     }

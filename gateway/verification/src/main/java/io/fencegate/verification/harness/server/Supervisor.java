@@ -1,11 +1,15 @@
 package io.fencegate.verification.harness.server;
 
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Checks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Supervises servers whenever its thread waits. A timeout, a server's unexpected exit or a failed check is thrown as a
@@ -21,7 +25,7 @@ public final class Supervisor {
     private final List<Runnable> checks = new ArrayList<>();
 
     /** Supervises a server from now on, and returns it. */
-    public SupervisedServer add(final SupervisedServer server) {
+    public <S extends SupervisedServer> S add(final S server) {
         servers.add(server);
         return server;
     }
@@ -49,6 +53,27 @@ public final class Supervisor {
         });
     }
 
+    /** Repeats an attempt until it has a result, for at most three minutes, and returns that. */
+    public <T> T awaitResult(final String what, final Supplier<Optional<T>> attempt) {
+        final List<T> results = new ArrayList<>();
+        await(what, () -> attempt.get().map(results::add).isPresent());
+        return results.get(0);
+    }
+
+    /** Waits until a list of what has yet to happen is empty. A failure names what was left. */
+    public void awaitEach(final String what, final Supplier<List<?>> outstanding) {
+        final List<Object> last = new ArrayList<>();
+        try {
+            await(what, () -> {
+                last.clear();
+                last.addAll(outstanding.get());
+                return last.isEmpty();
+            });
+        } catch (final CommandException failed) {
+            throw Checks.violation(failed.getMessage() + "; still no " + last);
+        }
+    }
+
     /** Waits for a condition, but gives up silently after a time. */
     public void awaitAtMost(final long durationMs, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
@@ -61,15 +86,13 @@ public final class Supervisor {
     }
 
     /** Starts those of the servers that are down, and waits until all are ready. */
-    public void start(final List<SupervisedServer> wanted) {
-        wanted.stream()
-                .filter(SupervisedServer::isDown)
-                .forEach(server -> server.server().start());
+    public void start(final List<? extends SupervisedServer> wanted) {
+        wanted.stream().filter(SupervisedServer::isDown).forEach(SupervisedServer::start);
         await(wanted + " to be ready", () -> wanted.stream().allMatch(SupervisedServer::isReady));
     }
 
     /** Kills every server. */
     public void killAll() {
-        servers.stream().filter(server -> server.server().isAlive()).forEach(SupervisedServer::kill);
+        servers.stream().filter(SupervisedServer::isAlive).forEach(SupervisedServer::kill);
     }
 }

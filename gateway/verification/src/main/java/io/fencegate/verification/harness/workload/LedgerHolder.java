@@ -15,6 +15,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.client.RecordedClient;
 import io.fencegate.verification.harness.workload.Coverage.Case;
 import io.fencegate.verification.history.Event;
@@ -137,10 +138,10 @@ final class LedgerHolder implements LogState {
         final String write = "a write at offset " + wrong + " instead of " + next;
         try {
             writer.writeIfNext(wrong, new byte[1]);
-            throw new CommandException(ExitCode.VIOLATION, write + " was accepted");
+            throw Checks.violation(write + " was accepted");
         } catch (final OffsetMismatchException refused) {
             if (refused.nextOffset() != next) {
-                throw new CommandException(ExitCode.VIOLATION, write + " was refused with: " + refused.getMessage());
+                throw Checks.violation(write + " was refused with: " + refused.getMessage());
             }
             workload.coverage().add(Case.OFFSET_MISMATCH);
         }

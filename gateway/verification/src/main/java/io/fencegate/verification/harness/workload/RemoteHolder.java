@@ -5,6 +5,7 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.workload.Coverage.Case;
 import io.fencegate.verification.history.Event;
@@ -151,7 +152,7 @@ public final class RemoteHolder {
             final List<Replies.Entry> records = Replies.entries(
                     repeat("FG.READ", client.resource(), offsetUnread, "COUNT", 1 + random.nextInt(200)));
             if (records.isEmpty()) {
-                throw violation("a read from " + offsetUnread + " is empty below " + lock.nextOffset());
+                throw Checks.violation("a read from " + offsetUnread + " is empty below " + lock.nextOffset());
             }
             history.onRead(client, records);
             offsetUnread += records.size();
@@ -171,7 +172,7 @@ public final class RemoteHolder {
         if (trimmed > 0) {
             try {
                 repeat("FG.READ", client.resource(), trimmed - 1, "COUNT", 1);
-                throw violation("a read from " + (trimmed - 1) + " succeeded after a trim before " + trimmed);
+                throw Checks.violation("a read from " + (trimmed - 1) + " succeeded after a trim before " + trimmed);
             } catch (final RespConnection.ErrorReply refused) {
                 require(refused, Verdict.TRIMMED.name());
                 coverage.add(Case.TRIMMED_READ);
@@ -217,7 +218,7 @@ public final class RemoteHolder {
             last = last();
         } while (last == null || last.token() < lock.token());
         if (renew(lock)) {
-            throw violation("the lease " + lock.token() + " was renewed after " + last.token() + " wrote");
+            throw Checks.violation("the lease " + lock.token() + " was renewed after " + last.token() + " wrote");
         }
         if (!append(lock, last.offset() + 1, nextBatch(random))) {
             coverage.add(Case.FENCED_AFTER_PAUSE);
@@ -337,10 +338,6 @@ public final class RemoteHolder {
         CloseHelper.quietClose(connection);
         connection = null;
         proxy = (proxy + 1) % ports.size();
-    }
-
-    private static CommandException violation(final String message) {
-        return new CommandException(ExitCode.VIOLATION, message);
     }
 
     private static void require(final RespConnection.ErrorReply refused, final String verdict) {

@@ -29,7 +29,7 @@ final class ClientFaults {
     static void pauseDriver(final Scenario scenario) {
         pause(
                 scenario,
-                scenario.deployment().clientDriver().server().process(),
+                scenario.deployment().clientDriver().process(),
                 scenario.timeouts().pauseDriverMs());
     }
 

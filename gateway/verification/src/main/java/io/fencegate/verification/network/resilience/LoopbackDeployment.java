@@ -2,7 +2,6 @@ package io.fencegate.verification.network.resilience;
 
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
@@ -50,7 +49,7 @@ public final class LoopbackDeployment {
     private final LocalDeployment processes;
     private final Path memory;
     private final List<SupervisedServer> nodes;
-    private final ServerCluster sequencer;
+    private final ServerCluster<SupervisedServer> sequencer;
     private final SupervisedServer driver;
     private final SupervisedServer gateway;
     private final SupervisedServer clientDriver;
@@ -65,7 +64,7 @@ public final class LoopbackDeployment {
         nodes = IntStream.range(0, NODES)
                 .mapToObj(id -> supervise("node " + id, name -> launchNode(name, id)))
                 .toList();
-        sequencer = new ServerCluster("sequencer", NODES, id -> nodes.get(id).server(), this::aeronDirectoryOf);
+        sequencer = new ServerCluster<>("sequencer", nodes, this::aeronDirectoryOf);
         driver = supervise("driver", name -> launchServer(name, List.of("driver"), Map.of()));
         gateway = supervise("gateway", this::launchGateway);
         final List<String> main =
@@ -78,10 +77,10 @@ public final class LoopbackDeployment {
         final List<SupervisedServer> all = new ArrayList<>(List.of(driver, clientDriver, gateway));
         all.addAll(nodes);
         for (final SupervisedServer server : all) {
-            if (server.server().isAlive()) {
-                server.server().process().resume();
+            if (server.isAlive()) {
+                server.resume();
             } else if (server != gateway) {
-                server.server().start();
+                server.start();
             }
         }
         supervisor.start(List.of(driver));
@@ -117,7 +116,7 @@ public final class LoopbackDeployment {
     }
 
     /** Returns the sequencer as a cluster. */
-    public ServerCluster sequencer() {
+    public ServerCluster<SupervisedServer> sequencer() {
         return sequencer;
     }
 
@@ -155,13 +154,12 @@ public final class LoopbackDeployment {
 
     /** Returns the media driver directory for clients that reach the gateway over IPC. The driver must be running. */
     public String localAeronDirectory() {
-        return new ServerProcess(driver.server().process(), driver.server().awaitReady())
-                .endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        return driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
     }
 
     private void command(final String command) {
-        clientDriver.server().process().send(command);
-        clientDriver.server().process().await(COMMAND_TIMEOUT_MS);
+        clientDriver.process().send(command);
+        clientDriver.process().await(COMMAND_TIMEOUT_MS);
     }
 
     private SupervisedServer supervise(final String name, final Function<String, ChildProcess> launcher) {

@@ -25,16 +25,16 @@ final class ServerFaults {
         final int leader = deployment.sequencer().awaitLeader();
         final SupervisedServer node = deployment.nodes().get(leader);
         node.takeExits();
-        node.server().process().suspend();
+        node.pause();
         scenario.onInjected();
         scenario.awaitResumedDespiteFault();
-        node.server().process().resume();
+        node.resume();
         final long deadlineNs = System.nanoTime() + NODE_EXIT_NS;
         deployment
                 .supervisor()
                 .await(
                         node + " to follow or exit",
-                        () -> !node.server().isAlive()
+                        () -> !node.isAlive()
                                 || !deployment.sequencer().leads(leader) && System.nanoTime() - deadlineNs > 0);
         deployment.supervisor().await(node + " to be ready", node::isReady);
         scenario.onRemoved();
@@ -75,7 +75,7 @@ final class ServerFaults {
     static void killGatewayAndRevoke(final Scenario scenario) {
         scenario.prepare(scenario.timeouts().leaseOutageMs());
         final LoopbackDeployment deployment = scenario.deployment();
-        deployment.gateway().server().process().suspend();
+        deployment.gateway().pause();
         scenario.onInjected();
         deployment.supervisor().sleep(IN_FLIGHT_MS);
         deployment.gateway().kill();
@@ -98,7 +98,7 @@ final class ServerFaults {
         scenario.prepare(scenario.timeouts().leaseMs());
         final Path journal = scenario.deployment().journal();
         final Path older = journal.resolveSibling("journal-older");
-        final ChildProcess gateway = scenario.deployment().gateway().server().process();
+        final ChildProcess gateway = scenario.deployment().gateway().process();
         gateway.suspend();
         Shell.run("cp", "-r", journal.toString(), older.toString());
         gateway.resume();

@@ -2,6 +2,7 @@ package io.fencegate.verification.pods.kubernetes;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ public record Manifest(Object value) {
      */
     public String text(final String path) {
         if (!has(path)) {
-            throw new CommandException(ExitCode.VIOLATION, "a manifest lacks " + path + ": " + value);
+            throw Checks.violation("a manifest lacks " + path + ": " + value);
         }
         return get(path).value.toString();
     }

@@ -1,8 +1,7 @@
 package io.fencegate.verification.pods.kubernetes;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.container.ContainerLaunch;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Network;
 import java.net.URI;
@@ -104,7 +103,7 @@ public final class Pod {
         } else if (state == State.STOPPING && container.stop()) {
             remove();
         } else if (state == State.STOPPING && System.nanoTime() - stopDeadlineNs > 0) {
-            throw new CommandException(ExitCode.VIOLATION, name + " did not stop within its grace period");
+            throw Checks.violation(name + " did not stop within its grace period");
         }
         if (!isReady()) {
             unreadyNs = System.nanoTime();
@@ -153,7 +152,7 @@ public final class Pod {
     /** Returns the directory of a volume, as the node sees it. */
     public Path volume(final String volumeName) {
         if (!volumes.containsKey(volumeName)) {
-            throw new CommandException(ExitCode.VIOLATION, name + " has no volume " + volumeName);
+            throw Checks.violation(name + " has no volume " + volumeName);
         }
         return volumes.get(volumeName);
     }

@@ -5,8 +5,8 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.container.ContainerLaunch;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.harness.server.Server;
+import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class PodContainer {
     private final Site site;
     private final boolean isInit;
     private final String name;
-    private final Server server;
+    private final SupervisedServer server;
     private long dueNs = System.nanoTime();
     private boolean isRunning;
     private boolean hasCompleted;
@@ -62,7 +62,8 @@ final class PodContainer {
         if (spec.has("command")) {
             launch.entrypoint(spec.texts("command"));
         }
-        server = new Server(() -> ChildProcess.startCommand(name, site.logs(), launch.command(spec.texts("args"))));
+        server = new SupervisedServer(
+                name, site.logs(), () -> ChildProcess.startCommand(name, site.logs(), launch.command(spec.texts("args"))));
         resetProbes();
     }
 
@@ -99,7 +100,7 @@ final class PodContainer {
         if (code != ExitCode.NOT_REACHABLE.code() && code != ExitCode.LOST.code()) {
             throw violation("exited with " + code);
         }
-        site.onRestart().accept(name + " exited with " + code + "; its log ends: " + logTail());
+        site.onRestart().accept(name + " exited with " + code + "; its log ends: " + server.logTail());
         dueNs = System.nanoTime() + BACK_OFF_NS;
         resetProbes();
     }
@@ -162,11 +163,7 @@ final class PodContainer {
 
     /** Without a readiness probe, this waits for the READY line. */
     boolean isReady() {
-        try {
-            return server.isAlive() && (spec.has("readinessProbe") ? readiness.isPassing() : server.isReady());
-        } catch (final CommandException justExited) {
-            return false;
-        }
+        return spec.has("readinessProbe") ? server.isAlive() && readiness.isPassing() : server.isReady();
     }
 
     /** Returns the number of a port in its spec, or -1. */
@@ -186,14 +183,7 @@ final class PodContainer {
     }
 
     private CommandException violation(final String problem) {
-        return new CommandException(ExitCode.VIOLATION, name + " " + problem + "; its log ends: " + logTail());
-    }
-
-    private List<String> logTail() {
-        return Shell.output(
-                        "tail", "-n", "3", site.logs().resolve(name + ".log").toString())
-                .lines()
-                .toList();
+        return Checks.violation(name + " " + problem + "; its log ends: " + server.logTail());
     }
 
     @Override

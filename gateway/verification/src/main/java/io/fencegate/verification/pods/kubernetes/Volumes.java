@@ -1,7 +1,6 @@
 package io.fencegate.verification.pods.kubernetes;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Disk;
 import java.io.IOException;
@@ -37,7 +36,7 @@ final class Volumes {
     byte[] secret(final String name, final String key) {
         final String encoded = dataOf(name).get(key);
         if (encoded == null) {
-            throw new CommandException(ExitCode.VIOLATION, "the Secret " + name + " lacks the key " + key);
+            throw Checks.violation("the Secret " + name + " lacks the key " + key);
         }
         return Base64.getDecoder().decode(encoded);
     }
@@ -105,7 +104,7 @@ final class Volumes {
 
     private Map<String, String> dataOf(final String name) {
         if (!secrets.containsKey(name)) {
-            throw new CommandException(ExitCode.VIOLATION, "there is no Secret " + name + ", only " + secrets.keySet());
+            throw Checks.violation("there is no Secret " + name + ", only " + secrets.keySet());
         }
         return secrets.get(name).map("data");
     }
