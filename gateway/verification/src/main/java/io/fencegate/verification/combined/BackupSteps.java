@@ -9,6 +9,7 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Product;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class BackupSteps {
     private static final long PAUSE_MS = 10_000;
 
     /** A trial gateway's settings name no sequencer. */
-    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", "0=" + Product.SEQUENCER);
+    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", Product.SEQUENCER.sequencerEndpoints());
 
     private final List<Path> all = new ArrayList<>();
     private final PartitionRun partition;
@@ -56,7 +57,7 @@ final class BackupSteps {
 
     /** A backup that is paused before it copies segments, while a checkpoint and retention remove those it chose. */
     void backUpAcrossRetention() {
-        final Gateway.Node node = servers.anyNode();
+        final Member node = servers.anyNode();
         servers.checkpoint(node);
         partition.awaitWrites(2 * WRITES_PER_SEGMENT);
         final long acknowledged = partition.model().positionLast();
@@ -68,7 +69,7 @@ final class BackupSteps {
 
     /** A backup that is paused at any step, while its gateway is restarted, checkpointed or trimmed. */
     void backUpInterrupted() {
-        final Gateway.Node node = servers.anyNode();
+        final Member node = servers.anyNode();
         final long acknowledged = partition.model().positionLast();
         final Invocation backup = start(node);
         final BackupPause pause = pause(backup, BackupPause.STEPS.get(random.nextInt(BackupPause.STEPS.size())));
@@ -94,7 +95,7 @@ final class BackupSteps {
     /** A backup of a node that is stopped. The other members acknowledge more writes meanwhile. */
     void backUpStopped() {
         final Gateway gateway = partition.gateway();
-        final Gateway.Node node = servers.anyNode();
+        final Member node = servers.anyNode();
         gateway.stop(List.of(node), random.nextBoolean());
         if (gateway.isReplicated()) {
             partition.awaitWrites(1);
@@ -180,12 +181,12 @@ final class BackupSteps {
         return product.root().resolve("backups" + partition.model().index() + "-" + targets);
     }
 
-    private Invocation start(final Gateway.Node node) {
+    private Invocation start(final Member node) {
         return product.start("backup", node.disk().root(), target(), "--json");
     }
 
     private BackupPause pause(final Invocation backup, final String step) {
-        return new BackupPause(backup, target(), step, product.root().resolve("log"));
+        return new BackupPause(backup, target(), step, product.logs());
     }
 
     /** Waits for a backup that must reach a position, restores it to a gateway of its own, and compares that. */

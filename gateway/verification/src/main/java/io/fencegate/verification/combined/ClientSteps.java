@@ -6,6 +6,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Random;
 
@@ -62,7 +63,7 @@ final class ClientSteps {
         partition.pauseLoad();
         try (FencegateConnection connection = FencegateConnection.connectInBackground(partition.url(TIMEOUT_SHORT));
                 TimedOutWrites tenure = begin(connection, isDiskFull)) {
-            servers.whilePaused(partition.gateway().nodes(), tenure::timeOut);
+            SupervisedServer.whilePaused(partition.gateway().nodes(), tenure::timeOut);
             product.await("the gateway to respond again", tenure::isGatewayBack);
             if (isDiskFull) {
                 servers.freeDisks();

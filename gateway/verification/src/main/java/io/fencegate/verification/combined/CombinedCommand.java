@@ -8,12 +8,12 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
+import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.network.Deployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -83,9 +83,7 @@ public final class CombinedCommand extends IsolatedCommand {
 
     private ExitCode run(final long first) {
         CLIENT_LOG.setLevel(Level.SEVERE);
-        Deployment.mountRoot();
-        Shell.run("ip", "link", "set", "lo", "up");
-        final Path home = Deployment.ROOT.resolve("product");
+        final Path home = MountNamespace.ROOT.resolve("product");
         final Installation installation = new Installation(
                 home,
                 checkout == null ? Installation.checkout() : checkout,
@@ -118,15 +116,12 @@ public final class CombinedCommand extends IsolatedCommand {
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
         terminal().printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
-        final Path root = Deployment.ROOT.resolve("round" + roundSeed);
-        Shell.run("mkdir", root.toString());
+        final Path root = MountNamespace.ROOT.resolve("round" + roundSeed);
         final Product product = new Product(installation, root, isQuickCheck());
         try {
             new Round(terminal(), product, aeronDirectory, plan, random).run(totals);
         } catch (final RuntimeException failed) {
-            if (keep != null) {
-                Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());
-            }
+            Evidence.saveFiles(root, keep);
             throw failed;
         }
         IoUtil.delete(root.toFile(), true);

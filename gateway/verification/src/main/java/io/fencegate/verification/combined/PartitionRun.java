@@ -10,13 +10,16 @@ import io.fencegate.verification.combined.client.WriteLoad;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Gateway;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Product;
-import io.fencegate.verification.harness.deployment.ProxyProcess;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -35,7 +38,7 @@ final class PartitionRun implements AutoCloseable {
     private final TokenProbe probe;
     private Gateway gateway;
     private Gateway previous;
-    private ProxyProcess proxy;
+    private SupervisedServer proxy;
     private int gateways;
     private long trimmed;
 
@@ -89,7 +92,7 @@ final class PartitionRun implements AutoCloseable {
         return probe;
     }
 
-    ProxyProcess proxy() {
+    SupervisedServer proxy() {
         return proxy;
     }
 
@@ -100,32 +103,36 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns a stopped gateway with empty disks at the partition's address. */
     Gateway newGateway(final int size, final boolean isNew) {
-        return new Gateway(
-                product, layout(model.index(), size, portOf(model.index()), isNew), PartitionModel.COUNT, true);
+        return newGateway(share(), Addresses.local(size, portOf(model.index())), isNew, true);
     }
 
     /** Returns a stopped single gateway with an empty disk at an address that the load does not know. */
     Gateway newTrialGateway() {
-        return new Gateway(product, layout(model.index(), 1, trialPort(), false));
+        return newGateway(share(), trialAddress(), false, false);
     }
 
     /** Like {@link #newTrialGateway}, but it checks in as the partition's gateway does. */
     Gateway newSecondGateway() {
-        return new Gateway(product, layout(model.index(), 1, trialPort(), false), PartitionModel.COUNT, true);
+        return newGateway(share(), trialAddress(), false, true);
     }
 
     /** Like {@link #newTrialGateway}, for a journal that is copied from a split. */
     Gateway newTrialGateway(final Partition child) {
-        return new Gateway(product, layout(child.index(), 1, trialPort(), true), child.count(), false);
+        return newGateway(child, trialAddress(), true, false);
     }
 
-    private int trialPort() {
-        return portOf(PartitionModel.COUNT + model.index());
+    private Partition share() {
+        return new Partition(model.index(), PartitionModel.COUNT);
     }
 
-    private Gateway.Layout layout(final int index, final int size, final int port, final boolean isNew) {
+    private Addresses trialAddress() {
+        return Addresses.local(1, portOf(PartitionModel.COUNT + model.index()));
+    }
+
+    private Gateway newGateway(
+            final Partition share, final Addresses addresses, final boolean isNew, final boolean usesInit) {
         final String name = "partition" + model.index() + "-gateway" + ++gateways;
-        return new Gateway.Layout(name, index, size, port, isNew, settings);
+        return new Gateway(product, new Gateway.Layout(name, share, addresses, isNew, usesInit, settings));
     }
 
     /** Starts the current gateway, or another in its place. The paused load reconnects only to new addresses. */
@@ -140,7 +147,7 @@ final class PartitionRun implements AutoCloseable {
         gateway = next;
         if (isMoved) {
             stopProxy();
-            proxy = new ProxyProcess(product, model.index(), channels());
+            proxy = product.localProxy(model.index(), joinGateways(Addresses::gatewayChannels));
             proxy.start();
         }
         gateway.start();
@@ -150,18 +157,17 @@ final class PartitionRun implements AutoCloseable {
         followers.follow(gateway);
     }
 
-    /** The load uses the names of this partition only, so the first address of any other will do. */
+    /** Returns a connection string with a timeout. */
     String url(final Duration timeout) {
-        return "fencegate://" + Product.SEQUENCER + "?timeout=" + timeout.toMillis() + "ms&gateway="
-                + IntStream.range(0, PartitionModel.COUNT)
-                        .mapToObj(index -> index == model.index() ? gateway.addresses() : "127.0.0.1:" + portOf(index))
-                        .collect(Collectors.joining(";"));
+        return "fencegate://" + Product.SEQUENCER.members() + "?timeout=" + timeout.toMillis() + "ms&gateway="
+                + joinGateways(Addresses::members);
     }
 
-    /** The same as {@link #url}, for the proxy. */
-    private String channels() {
+    /** The load uses the names of this partition only, so the first address of any other will do. */
+    private String joinGateways(final Function<Addresses, String> format) {
         return IntStream.range(0, PartitionModel.COUNT)
-                .mapToObj(index -> index == model.index() ? gateway.channel() : Gateway.channelOf(portOf(index)))
+                .mapToObj(index -> index == model.index() ? gateway.addresses() : Addresses.local(1, portOf(index)))
+                .map(format)
                 .collect(Collectors.joining(";"));
     }
 
@@ -240,9 +246,9 @@ final class PartitionRun implements AutoCloseable {
     /** Pauses the load, and waits until each of the gateway's journals has every acknowledged record. */
     void awaitCaughtUp() {
         pauseLoad();
-        for (final Gateway.Node node : gateway.nodes()) {
+        for (final Member node : gateway.nodes()) {
             product.await(
-                    node.process() + " to catch up",
+                    node + " to catch up",
                     () -> ContentCheck.checkJournal(node.journal(), model).positionLast() >= model.positionLast());
         }
     }
@@ -252,7 +258,7 @@ final class PartitionRun implements AutoCloseable {
         awaitCaughtUp();
         followers.close();
         gateway.stop(gateway.nodes(), true);
-        product.verify(gateway.nodes().stream().map(Gateway.Node::journal).toList());
+        product.verify(gateway.nodes().stream().map(Member::journal).toList());
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.fencegate.verification.combined;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.harness.deployment.Gateway;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Refusals;
 import io.fencegate.verification.harness.host.Snapshot;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -43,7 +45,7 @@ final class RollbackSteps {
             rollBack();
             return;
         }
-        final List<Gateway.Node> member = List.of(servers.anyNode());
+        final List<Member> member = List.of(servers.anyNode());
         final List<Snapshot> snapshots = takeSnapshots(member);
         final Grant stale = moveOn();
         // If all stop, the member may be among the first two to come back.
@@ -65,9 +67,9 @@ final class RollbackSteps {
         final boolean keepsInodes = random.nextInt(4) > 0;
         snapshots.forEach(snapshot -> snapshot.rollBack(keepsInodes));
 
-        final Gateway.Node chosen = servers.anyNode();
+        final Member chosen = servers.anyNode();
         final Refusals.Advice advice = gateway.isReplicated() || random.nextBoolean()
-                ? refusals.ofStart(gateway).get(gateway.nodes().indexOf(chosen))
+                ? refusals.ofStart(gateway).get(chosen.id())
                 : refusals.ofInit(gateway, chosen);
         final ContentCheck.Range left = ContentCheck.checkJournal(chosen.journal(), partition.model());
         refusals.follow(advice);
@@ -84,10 +86,10 @@ final class RollbackSteps {
             rollBackMember();
             return;
         }
-        final Gateway.Node node = original.nodes().get(0);
+        final Member node = original.nodes().get(0);
         try (Gateway second = partition.newSecondGateway()) {
-            final Gateway.Node copy = second.nodes().get(0);
-            servers.whilePaused(List.of(node), () -> Snapshot.copy(node.journal(), copy.journal()));
+            final Member copy = second.nodes().get(0);
+            SupervisedServer.whilePaused(List.of(node), () -> Snapshot.copy(node.journal(), copy.journal()));
             final Refusals.Advice takeOver = refusals.ofStart(second).get(0);
             final Grant stale = moveOn();
             partition.followers().close();
@@ -115,9 +117,10 @@ final class RollbackSteps {
         current.start();
     }
 
-    private List<Snapshot> takeSnapshots(final List<Gateway.Node> nodes) {
+    private List<Snapshot> takeSnapshots(final List<Member> nodes) {
+        final Gateway gateway = partition.gateway();
         final List<Snapshot> snapshots = new ArrayList<>();
-        servers.whilePaused(nodes, () -> nodes.forEach(node -> snapshots.add(new Snapshot(node.data()))));
+        SupervisedServer.whilePaused(nodes, () -> nodes.forEach(node -> snapshots.add(new Snapshot(gateway.dataOf(node)))));
         return snapshots;
     }
 

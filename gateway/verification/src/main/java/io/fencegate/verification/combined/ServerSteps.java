@@ -7,8 +7,8 @@ import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Product;
-import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -32,12 +32,12 @@ final class ServerSteps {
     }
 
     /** Returns the single gateway's node, or any member. */
-    Gateway.Node anyNode() {
-        final List<Gateway.Node> nodes = partition.gateway().nodes();
+    Member anyNode() {
+        final List<Member> nodes = partition.gateway().nodes();
         return nodes.get(random.nextInt(nodes.size()));
     }
 
-    private List<Gateway.Node> oneOrAllNodes() {
+    private List<Member> oneOrAllNodes() {
         return random.nextBoolean() ? List.of(anyNode()) : partition.gateway().nodes();
     }
 
@@ -50,7 +50,7 @@ final class ServerSteps {
         checkpoint(anyNode());
     }
 
-    void checkpoint(final Gateway.Node node) {
+    void checkpoint(final Member node) {
         product.run("journal", "checkpoint", node.journal());
     }
 
@@ -64,9 +64,9 @@ final class ServerSteps {
         retain(oneOrAllNodes(), 1 + random.nextLong(partition.model().positionLast()));
     }
 
-    void retain(final List<Gateway.Node> nodes, final long before) {
+    void retain(final List<Member> nodes, final long before) {
         partition.model().allowTrim(before);
-        for (final Gateway.Node node : nodes) {
+        for (final Member node : nodes) {
             product.run("journal", "retain", node.journal(), "--before", before);
         }
     }
@@ -76,7 +76,7 @@ final class ServerSteps {
         restart(oneOrAllNodes(), isClean);
     }
 
-    void restart(final List<Gateway.Node> nodes, final boolean isClean) {
+    void restart(final List<Member> nodes, final boolean isClean) {
         if (random.nextInt(4) == 0) {
             partition.pauseLoad();
         }
@@ -92,7 +92,7 @@ final class ServerSteps {
 
     /** Kills a node and deletes its witness, as a new container does. Its start must then apply a token ceiling. */
     void loseWitness() {
-        final Gateway.Node node = anyNode();
+        final Member node = anyNode();
         final JournalDirectory journal = new JournalDirectory(node.journal());
         partition.gateway().stop(List.of(node), false);
         final StoredCeiling ceiling = StoredCeiling.read(journal);
@@ -149,29 +149,24 @@ final class ServerSteps {
         partition.gateway().nodes().forEach(node -> node.disk().free());
     }
 
-    /** Runs an action while nodes have SIGSTOP. */
-    void whilePaused(final List<Gateway.Node> nodes, final Runnable action) {
-        SupervisedServer.whilePaused(nodes.stream().map(Gateway.Node::process).toList(), action);
-    }
-
     /** Leaves one disk no byte. A single gateway must keep running, and a member may stop. */
     void fillDisk() {
         final Gateway gateway = partition.gateway();
-        final Gateway.Node node = anyNode();
+        final Member node = anyNode();
         final long refused = partition.load().refusedAsFull();
         if (gateway.isReplicated()) {
-            node.process().tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
+            node.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
         }
         // Sealing a segment frees space, so the disk is filled repeatedly.
         partition.awaitUnderFullLoad("the full disk to take effect", () -> {
             node.disk().fill();
-            return !node.process().isAlive() || partition.load().refusedAsFull() > refused;
+            return !node.isAlive() || partition.load().refusedAsFull() > refused;
         });
         node.disk().free();
         if (gateway.isReplicated()) {
             // It may be about to exit.
             gateway.stop(List.of(node), false);
-            node.process().tolerate();
+            node.tolerate();
             gateway.start();
         }
     }
@@ -188,7 +183,7 @@ final class ServerSteps {
     /** Imports a journal into any member of an empty gateway. */
     void importInto(final Gateway target, final Path journal, final List<String> floor) {
         final int member = random.nextInt(MEMBERS);
-        final Gateway.Node node = target.nodes().get(member);
+        final Member node = target.nodes().get(member);
         product.run(
                 "journal",
                 "import",

@@ -1,5 +1,6 @@
 package io.fencegate.verification.container;
 
+import io.fencegate.verification.harness.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -99,11 +100,11 @@ public final class ContainerLaunch {
 
     /** Returns the command line that runs the entry point with arguments. Its only child becomes process 1. */
     public List<String> command(final List<String> arguments) {
-        final StringBuilder script = new StringBuilder("root=" + quote(image.rootfs()) + "\n" + SET_UP);
-        script.append("printf %s " + quote(hostname) + " >/proc/sys/kernel/hostname\n");
+        final StringBuilder script = new StringBuilder("root=" + Shell.quote(image.rootfs()) + "\n" + SET_UP);
+        script.append("printf %s " + Shell.quote(hostname) + " >/proc/sys/kernel/hostname\n");
         for (final Volume volume : volumes) {
-            final String target = quote(mountPoint(volume));
-            script.append("mount --bind " + quote(volume.source) + " " + target + "\n");
+            final String target = Shell.quote(mountPoint(volume));
+            script.append("mount --bind " + Shell.quote(volume.source) + " " + target + "\n");
             if (volume.isReadOnly) {
                 script.append("mount -o remount,bind,ro " + target + "\n");
             }
@@ -156,9 +157,5 @@ public final class ContainerLaunch {
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private static String quote(final Object text) {
-        return "'" + text.toString().replace("'", "'\\''") + "'";
     }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that runs itself again in private mount, network and PID namespaces, so that it leaves nothing behind. */
+/** A command that runs itself again in private namespaces, so that it leaves nothing behind. */
 public abstract class IsolatedCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -39,7 +39,7 @@ public abstract class IsolatedCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs a test in the namespaces.
+     * Runs a test in private mount, network and PID namespaces.
      *
      * @param obstacle returns why this machine cannot run the test, or null
      * @param keep a directory that must be new or empty, or null
@@ -59,6 +59,19 @@ public abstract class IsolatedCommand implements Callable<Integer> {
             LocalDeployment.open(keep, "").close();
         }
         return MountNamespace.runIsolated(terminal, spec);
+    }
+
+    /**
+     * Runs a test in a private mount namespace only, which has no {@link MountNamespace#ROOT}.
+     *
+     * @throws CommandException NOT_REACHABLE if nothing can be mounted here
+     */
+    protected final int isolateMounts(final LongFunction<ExitCode> test) {
+        if (!inside) {
+            return MountNamespace.run(terminal, spec);
+        }
+        MountNamespace.endWithParent();
+        return test.apply(seed.draw()).code();
     }
 
     /** Prints the result, as JSON if that was requested. */

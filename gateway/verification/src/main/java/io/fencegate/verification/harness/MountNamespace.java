@@ -20,6 +20,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * Runs a command again in a private mount namespace, which disappears with its last process.
  */
 public final class MountNamespace {
+    /** Holds every file of an isolated command, on a tmpfs that only the command can see. */
+    public static final Path ROOT = Path.of("/run/fencegate");
+
     private static final List<String> UNSHARE = List.of("unshare", "--mount", "--propagation", "private");
     private static final List<Path> DEVICES = List.of(Path.of("/dev/fuse"), Path.of("/dev/loop-control"));
 
@@ -73,7 +76,8 @@ public final class MountNamespace {
     }
 
     /**
-     * Called first by a command that {@link #runIsolated} has started. Makes it end with its parent.
+     * Called first by a command that {@link #runIsolated} has started. Makes it end with its parent, creates
+     * {@link #ROOT} and private shared memory, and brings the loopback interface up.
      *
      * @throws CommandException USAGE if it was started in another way
      */
@@ -82,6 +86,10 @@ public final class MountNamespace {
             throw new CommandException(ExitCode.USAGE, "--inside is for internal use; leave it out");
         }
         endWithParent();
+        Shell.run("mount", "-t", "tmpfs", "run", "/run");
+        Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
+        Shell.run("mkdir", ROOT.toString());
+        Shell.run("ip", "link", "set", "lo", "up");
     }
 
     private static int run(

@@ -41,6 +41,11 @@ public final class Shell {
         return result.isSuccess() ? null : result.output();
     }
 
+    /** Returns a text as one word of a shell script. */
+    public static String quote(final Object text) {
+        return "'" + text.toString().replace("'", "'\\''") + "'";
+    }
+
     private static Result execute(final String... command) {
         try {
             final Process process =

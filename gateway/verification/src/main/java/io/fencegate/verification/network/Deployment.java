@@ -1,44 +1,51 @@
 package io.fencegate.verification.network;
 
+import io.aeron.CncFileDescriptor;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
-import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
+import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Addresses;
+import io.fencegate.verification.harness.deployment.Evidence;
+import io.fencegate.verification.harness.deployment.Member;
+import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.host.Clock;
+import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.harness.server.Supervisor;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Both clusters on their hosts. Nothing needs cleaning up: processes, links and files all end with the caller's private
- * PID, network and mount namespaces. Not thread-safe.
+ * Both clusters on their hosts, whose numbers are the members' IDs. Nothing needs cleaning up: processes, links and files
+ * all end with the caller's private PID, network and mount namespaces. Not thread-safe.
  */
-public final class Deployment {
-    /** Holds every file of a run, on a tmpfs that only the run can see. */
-    public static final Path ROOT = Path.of("/run/fencegate");
-
+final class Deployment {
     /** The proxy's TCP port on the clients' loopback interface. */
-    public static final int PROXY_PORT = 7379;
+    static final int PROXY_PORT = 7379;
 
-    private static final Path DRIVER_MEMORY = ROOT.resolve("memory/driver");
+    private static final Path ROOT = MountNamespace.ROOT;
+    private static final String DRIVER = "driver";
 
     private final Map<Service, ServerCluster<Member>> clusters = new EnumMap<>(Service.class);
     private final List<Clock> clocks = new ArrayList<>();
-    private final int size;
+    private final Platform platform;
+    private final Addresses sequencer;
+    private final Addresses gateway;
     private final Network network;
     private final Installation installation;
+    private final Product product;
     private final SupervisedServer proxy;
     private final SupervisedServer driver;
 
@@ -50,7 +57,7 @@ public final class Deployment {
      * @param images the directory for the members' disk images, or null for tmpfs
      * @param installation how the JVMs are tuned
      */
-    public record Platform(boolean hasFakeClocks, boolean hasTunnels, Path images, Installation.Kind installation) {}
+    record Platform(boolean hasFakeClocks, boolean hasTunnels, Path images, Installation.Kind installation) {}
 
     /**
      * Creates hosts and disks, but starts no server.
@@ -58,138 +65,145 @@ public final class Deployment {
      * @param size the number of hosts
      * @param settings further settings of all members, by name
      */
-    public Deployment(final int size, final Platform platform, final Map<String, String> settings) {
-        this.size = size;
-        mountRoot();
+    Deployment(final int size, final Platform platform, final Map<String, String> settings) {
+        this.platform = platform;
+        sequencer = Service.SEQUENCER.addresses(size);
+        gateway = Service.GATEWAY.addresses(size);
         network = new Network(size, platform.hasTunnels());
         installation = new Installation(ROOT.resolve("product"), Installation.checkout(), platform.installation());
-        SealKeyFile.create(DataDirectory.sealKey(ROOT));
+        product = new Product(installation, ROOT, false);
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));
         }
         for (final Service service : Service.values()) {
-            final List<Member> all = new ArrayList<>();
-            for (int host = 0; host < size; host++) {
-                final List<String> launcher = installation.command(
-                        platform.hasFakeClocks() ? clock(host).environment() : List.of(), List.of());
-                all.add(new Member(service, host, ROOT, launcher, options(service, settings), platform.images()));
-            }
-            clusters.put(service, new ServerCluster<>(service.toString(), all, host -> all.get(host).aeronDirectory()));
+            final List<String> options = options(service, settings);
+            final List<Member> members =
+                    hosts().stream().map(host -> member(service, host, options)).toList();
+            clusters.put(
+                    service,
+                    new ServerCluster<>(service.toString(), members, host -> aeronDirectory(service.toString() + host)));
         }
-        proxy = besideClients(
-                "proxy",
-                "--listen=127.0.0.1:" + PROXY_PORT,
-                "--set=client.sequencer.endpoints=" + sequencerEndpoints(),
-                "--set=client.gateway.channel=" + gatewayChannels());
-        Shell.run("mkdir", "-p", DRIVER_MEMORY.toString());
-        driver = besideClients("driver", "--set=" + Settings.MEMORY_DIRECTORY.name() + "=" + DRIVER_MEMORY);
-    }
-
-    /** Like a member, it has its own session. In the clients' session, it would starve on a busy machine. */
-    private SupervisedServer besideClients(final String name, final String... options) {
-        final List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(installation.command(List.of(), List.of(name, "--dir=" + ROOT.resolve(name))));
-        command.addAll(List.of(options));
-        return new SupervisedServer(name, ROOT.resolve("log"), command, List.of());
-    }
-
-    /** Creates {@link #ROOT}, and shared memory that only the run can see. */
-    public static void mountRoot() {
-        Shell.run("mount", "-t", "tmpfs", "run", "/run");
-        Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
-        Shell.run("mkdir", ROOT.toString());
+        proxy = product.proxy("proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
+        driver = product.server(DRIVER, "driver", directories(DRIVER));
     }
 
     private List<String> options(final Service service, final Map<String, String> overrides) {
-        final Map<String, String> settings = new TreeMap<>();
-        settings.put(Settings.SEAL_KEY_FILE.name(), DataDirectory.sealKey(ROOT).toString());
-        settings.put(service + ".members", join(host -> service.endpoint(host, 0)));
+        final Map<String, String> settings = new HashMap<>();
+        settings.put(service + ".members", (service == Service.GATEWAY ? gateway : sequencer).members());
         // With the defaults, a light load would never lead to a snapshot or a purge.
         settings.put(service + ".snapshot.length", "1m");
         settings.put(service + ".log.budget", "4m");
         if (service == Service.GATEWAY) {
-            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), sequencerEndpoints());
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), sequencer.sequencerEndpoints());
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
         }
         settings.putAll(overrides);
-        return settings.entrySet().stream()
-                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
-                .toList();
+        return product.options(settings);
+    }
+
+    private Member member(final Service service, final int host, final List<String> options) {
+        final String name = service.toString() + host;
+        final List<String> launcher =
+                installation.command(platform.hasFakeClocks() ? clock(host).environment() : List.of(), List.of());
+        // As under systemd, each member has its own session, which the kernel schedules as a group.
+        final List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(Network.enter(host));
+        if (service == Service.GATEWAY) {
+            // As in its unit, init precedes every start. The gateway then takes over the shell's process ID.
+            final String words = launcher.stream().map(Shell::quote).collect(Collectors.joining(" "));
+            final String script = "%1$s init \"$@\" >&2 && exec %1$s gateway \"$@\"".formatted(words);
+            command.addAll(List.of("sh", "-c", script, name));
+        } else {
+            command.addAll(launcher);
+            command.add(service.toString());
+        }
+        command.addAll(List.of("--node", Integer.toString(host)));
+        command.addAll(directories(name));
+        command.addAll(options);
+        final Disk disk = new Disk(ROOT.resolve(name), platform.images());
+        final Path directory = disk.root().resolve(service + "/node" + host);
+        return supervisor().add(new Member(host, disk, directory, product.logs(), command, List.of()));
+    }
+
+    /** Creates a server's directory for shared memory, and returns the options that name it and the data directory. */
+    private static List<String> directories(final String name) {
+        Shell.run("mkdir", "-p", memory(name).toString());
+        return List.of(
+                "--dir", ROOT.resolve(name).toString(), "--set", Settings.MEMORY_DIRECTORY.name() + "=" + memory(name));
+    }
+
+    private static Path memory(final String name) {
+        return ROOT.resolve("memory").resolve(name);
+    }
+
+    /** Returns the directory of a server's media driver, which may not exist yet. */
+    private static Path aeronDirectory(final String name) {
+        // A gateway's member checks in through a second driver, which is like a command's.
+        final File[] found = memory(name)
+                .toFile()
+                .listFiles(entry -> !entry.getName().startsWith("fencegate-command-")
+                        && new File(entry, CncFileDescriptor.CNC_FILE).exists());
+        return found == null || found.length == 0 ? memory(name) : found[0].toPath();
     }
 
     /** Returns the settings of a client that knows every member. The {@link #driver} must be ready. */
-    public ClientConfig clientConfig() {
-        return ClientConfig.of(Member.aeronDirectory(DRIVER_MEMORY).toString())
-                .withSequencer(sequencerEndpoints(), "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
-                .withGateway(gatewayChannels());
+    ClientConfig clientConfig() {
+        return ClientConfig.of(aeronDirectory(DRIVER).toString())
+                .withSequencer(sequencer.sequencerEndpoints(), Network.clientEgress())
+                .withGateway(gateway.gatewayChannels());
     }
 
-    private String sequencerEndpoints() {
-        return join(host -> host + "=" + Service.SEQUENCER.endpoint(host, 0));
+    /** Prints each member's state, and saves its threads beside its log. */
+    void diagnose(final Terminal terminal) {
+        for (final ServerCluster<Member> cluster : clusters.values()) {
+            for (final Member member : cluster.members()) {
+                terminal.printNotice(member + " alive=" + member.isAlive() + " ready=" + member.isReady() + " "
+                        + cluster.status(member.id()));
+            }
+        }
+        Evidence.dumpThreads(members(), product.logs());
     }
 
-    private String gatewayChannels() {
-        return join(host -> "aeron:udp?endpoint=" + Service.GATEWAY.endpoint(host, 0) + "|control="
-                + Service.GATEWAY.endpoint(host, 1));
+    Supervisor supervisor() {
+        return product.supervisor();
     }
 
     /** Returns the media driver of the Java clients. */
-    public SupervisedServer driver() {
+    SupervisedServer driver() {
         return driver;
     }
 
     /** Returns the proxy, which runs on the clients' host. */
-    public SupervisedServer proxy() {
+    SupervisedServer proxy() {
         return proxy;
     }
 
-    /** Returns one line for each member. */
-    public List<String> describe() {
-        final List<String> lines = new ArrayList<>();
-        clusters.forEach((service, cluster) -> cluster.members().forEach(
-                member -> lines.add(member + " alive=" + member.isAlive() + " ready=" + member.isReady() + " "
-                        + cluster.status(member.host()))));
-        return lines;
-    }
-
     /** Returns the numbers of all hosts. */
-    public List<Integer> hosts() {
-        return IntStream.range(0, size).boxed().toList();
+    List<Integer> hosts() {
+        return IntStream.range(0, sequencer.size()).boxed().toList();
     }
 
     /** Returns the members of both clusters. */
-    public List<Member> members() {
+    List<Member> members() {
         return clusters.values().stream()
                 .flatMap(cluster -> cluster.members().stream())
                 .toList();
     }
 
     /** Returns the members of one cluster, by host. */
-    public List<Member> members(final Service service) {
+    List<Member> members(final Service service) {
         return cluster(service).members();
     }
 
-    /** Returns a cluster. */
-    public ServerCluster<Member> cluster(final Service service) {
+    ServerCluster<Member> cluster(final Service service) {
         return clusters.get(service);
     }
 
-    /** Returns a host's clock. */
-    public Clock clock(final int host) {
+    Clock clock(final int host) {
         return clocks.get(host);
     }
 
-    /** Returns the network. */
-    public Network network() {
+    Network network() {
         return network;
-    }
-
-    /** Returns the product that the members run. */
-    public Installation installation() {
-        return installation;
-    }
-
-    private String join(final IntFunction<String> part) {
-        return IntStream.range(0, size).mapToObj(part).collect(Collectors.joining(","));
     }
 }

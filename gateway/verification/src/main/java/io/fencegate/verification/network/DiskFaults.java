@@ -2,6 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.client.Operation;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.server.ServerCluster;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class DiskFaults {
         fault.target().kill();
         fault.monitor().awaitService();
         final long position = fault.cluster().commitPosition();
-        final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
+        final List<Integer> others = fault.hostsExcept(List.of(fault.target().id()));
         fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
         fault.monitor()
                 .await(

@@ -2,6 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.server.ServerCluster;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,9 +36,9 @@ record Injection(
 
     /** Returns the target's host, with random others up to the largest minority. */
     List<Integer> minority() {
-        final List<Integer> others = hostsExcept(List.of(target.host()));
+        final List<Integer> others = hostsExcept(List.of(target.id()));
         Collections.shuffle(others, random);
-        others.add(0, target.host());
+        others.add(0, target.id());
         return new ArrayList<>(others.subList(0, others.size() / 2));
     }
 

@@ -18,16 +18,14 @@ final class Monitor {
     private static final Set<Operation> SERVICE = EnumSet.of(Operation.LEASE, Operation.WRITE, Operation.READ);
     private static final long SERVICE_LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Supervisor supervisor = new Supervisor();
+    private final Supervisor supervisor;
     private final Deployment deployment;
     private final Clients clients;
 
     Monitor(final Deployment deployment, final Clients clients) {
         this.deployment = deployment;
         this.clients = clients;
-        deployment.members().forEach(supervisor::add);
-        supervisor.add(deployment.proxy());
-        supervisor.add(deployment.driver());
+        supervisor = deployment.supervisor();
         supervisor.whileWaiting(clients::check);
     }
 

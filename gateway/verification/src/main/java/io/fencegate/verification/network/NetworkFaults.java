@@ -33,20 +33,20 @@ final class NetworkFaults {
     }
 
     static void oneWay(final Injection fault) {
-        network(fault).drop(List.of(fault.target().host()), everyoneElse(fault), 100);
+        network(fault).drop(List.of(fault.target().id()), everyoneElse(fault), 100);
         fault.holdAndExpectService();
         network(fault).heal();
     }
 
     static void slowLink(final Injection fault) {
-        network(fault).throttle(fault.target().host());
+        network(fault).throttle(fault.target().id());
         fault.holdAndExpectService();
         network(fault).heal();
     }
 
     static void packetLoss(final Injection fault) {
         final int percent = 5 + fault.random().nextInt(26);
-        final List<Integer> target = List.of(fault.target().host());
+        final List<Integer> target = List.of(fault.target().id());
         network(fault).drop(target, everyoneElse(fault), percent);
         network(fault).drop(everyoneElse(fault), target, percent);
         fault.holdAndExpectService();
@@ -54,7 +54,7 @@ final class NetworkFaults {
     }
 
     private static List<Integer> everyoneElse(final Injection fault) {
-        final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
+        final List<Integer> others = fault.hostsExcept(List.of(fault.target().id()));
         others.add(Network.CLIENTS);
         return others;
     }

@@ -5,9 +5,12 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
+import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
+import io.fencegate.verification.harness.deployment.Evidence;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.harness.workload.FinalCheck;
 import io.fencegate.verification.harness.workload.LogWorkload;
@@ -70,8 +73,7 @@ final class NetworkRun {
             isComplete = true;
         } catch (final CommandException failed) {
             violations.add(step + ": " + failed.getMessage());
-            deployment.describe().forEach(terminal::printNotice);
-            Evidence.dumpThreads(deployment);
+            deployment.diagnose(terminal);
             deployment.members().forEach(Member::kill);
             clients.stop();
         }
@@ -82,7 +84,7 @@ final class NetworkRun {
 
     private void start(final Random random) {
         final long fromNs = System.nanoTime();
-        deployment.members().forEach(member -> member.start());
+        deployment.members().forEach(Member::start);
         deployment.proxy().start();
         deployment.driver().start();
         monitor.awaitCaughtUp();
@@ -140,9 +142,9 @@ final class NetworkRun {
         monitor.awaitCaughtUp();
         final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();
         deployment.members(Service.GATEWAY).stream()
-                .sorted(Comparator.comparing(member -> member.host() == leader))
+                .sorted(Comparator.comparing(member -> member.id() == leader))
                 .forEach(Member::stop);
-        deployment.members(Service.SEQUENCER).forEach(member -> member.kill());
+        deployment.members(Service.SEQUENCER).forEach(Member::kill);
     }
 
     /** After a failed fault the journals may lag or be damaged on purpose, so only what the clients saw is judged. */
@@ -151,15 +153,13 @@ final class NetworkRun {
         final List<Member> gateways = deployment.members(Service.GATEWAY);
         final Path journal = isComplete ? gateways.get(0).journal() : null;
         final long fromNs = System.nanoTime();
-        if (keep != null) {
-            Evidence.saveFiles(keep);
-        }
+        Evidence.saveFiles(MountNamespace.ROOT, keep);
         // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves that resource
         // out.
         final History sealed = clients.history(journal, resource -> !resource.equals(LogWorkload.SHARED));
         final History history = isComplete ? logs.history(journal) : sealed;
         if (keep != null) {
-            Evidence.saveHistory(history, keep);
+            Evidence.saveHistory(history, keep.resolve("history"));
         }
         final FinalCheck check = new FinalCheck(violations, summary);
         check.history(history, isComplete ? sealed : null, isComplete);

@@ -1,6 +1,7 @@
 package io.fencegate.verification.network;
 
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.host.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +65,7 @@ final class ProcessFaults {
     }
 
     static void clockStep(final Injection fault) {
-        final Clock clock = fault.deployment().clock(fault.target().host());
+        final Clock clock = fault.deployment().clock(fault.target().id());
         for (final long offset : new long[] {CLOCK_STEPS_S[fault.random().nextInt(CLOCK_STEPS_S.length)], 0}) {
             clock.offset(offset);
             fault.monitor().sleep(CLOCK_SETTLE_MS);

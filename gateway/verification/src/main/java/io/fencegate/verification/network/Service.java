@@ -1,10 +1,12 @@
 package io.fencegate.verification.network;
 
+import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.host.Network;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** The two clusters. Each host runs one member of each. */
-public enum Service {
+enum Service {
     /** Grants leases. */
     SEQUENCER(13110),
     /** Stores writes. */
@@ -16,9 +18,9 @@ public enum Service {
         this.port = port;
     }
 
-    /** Returns the endpoint at an offset from a member's base port. */
-    String endpoint(final int host, final int offset) {
-        return Network.address(host) + ":" + (port + offset);
+    /** Returns where its members listen, on the hosts from 0. */
+    Addresses addresses(final int size) {
+        return new Addresses(IntStream.range(0, size).mapToObj(Network::address).toList(), port, 0);
     }
 
     /** Returns the name of the service's command, and the prefix of its settings. */

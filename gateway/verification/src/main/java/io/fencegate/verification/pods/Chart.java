@@ -3,6 +3,7 @@ package io.fencegate.verification.pods;
 import io.fencegate.verification.container.ContainerLaunch;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.workload.LogWorkload;
 import io.fencegate.verification.pods.kubernetes.Cluster;
@@ -49,9 +50,6 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
               jvmArgs: "%2$s"
             """;
 
-    /** Servers that live for seconds start faster without the optimising compiler, and with few counters. */
-    static final String JVM_ARGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
-
     /** Returns why the chart cannot be rendered or the image built here, or null if they can. */
     static String obstacle() {
         for (final String program : List.of("helm", "openssl", "dpkg-query", "setpriv", "chroot")) {
@@ -67,7 +65,7 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
         try {
             final Path values = Files.writeString(
                     directory.resolve("values.yaml"),
-                    VALUES.formatted(Network.address(Network.CLIENTS), JVM_ARGS, LOG_BUDGET, LogWorkload.FENCES));
+                    VALUES.formatted(Network.address(Network.CLIENTS), Installation.QUICK_FLAGS, LOG_BUDGET, LogWorkload.FENCES));
             final String chart =
                     checkout.resolve(OciImage.SOURCES).resolve("chart").toString();
             final List<String> helm =

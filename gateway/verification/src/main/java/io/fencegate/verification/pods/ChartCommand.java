@@ -5,11 +5,11 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.IsolatedCommand;
+import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.network.Deployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -111,12 +111,11 @@ public final class ChartCommand extends IsolatedCommand {
         // The clients cache addresses as briefly as the image's runtime does.
         Security.setProperty("networkaddress.cache.ttl", "2");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        Deployment.mountRoot();
         final Network network = new Network(0);
-        final Path unpacked = Deployment.ROOT.resolveSibling("image");
+        final Path unpacked = MountNamespace.ROOT.resolveSibling("image");
         final OciImage image =
                 archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
-        final Chart chart = Chart.render(checkout, image, Deployment.ROOT);
+        final Chart chart = Chart.render(checkout, image, MountNamespace.ROOT);
         final ChartRun.Lab lab = new ChartRun.Lab(terminal(), image, chart, earlier, network, new Random(seed));
         try {
             for (final List<Step> deployment : deploymentsOf(steps)) {
@@ -126,9 +125,7 @@ public final class ChartCommand extends IsolatedCommand {
             }
             return ExitCode.DONE;
         } finally {
-            if (keep != null) {
-                Shell.tryRun("cp", "-r", "--sparse=always", Deployment.ROOT + "/.", keep.toString());
-            }
+            Evidence.saveFiles(MountNamespace.ROOT, keep);
         }
     }
 
@@ -137,7 +134,7 @@ public final class ChartCommand extends IsolatedCommand {
         final String name = steps.get(0).toString();
         final ResultLine summary =
                 new ResultLine().with("deployment", name).with("seed", seed).with("steps", steps.size());
-        final List<String> violations = new ChartRun(lab, Deployment.ROOT.resolve(name), summary).run(steps);
+        final List<String> violations = new ChartRun(lab, MountNamespace.ROOT.resolve(name), summary).run(steps);
         violations.forEach(terminal()::printError);
         print(summary.with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs))
                 .with("violations", violations.size()));

@@ -12,6 +12,7 @@ import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -157,7 +158,7 @@ final class ChartRun {
                 "env",
                 "JAVA_HOME=" + opt.resolve("java"),
                 "FENCEGATE_CACHE=",
-                "FENCEGATE_JVM_ARGS=" + Chart.JVM_ARGS,
+                "FENCEGATE_JVM_ARGS=" + Installation.QUICK_FLAGS,
                 opt.resolve("fencegate/bin/fencegate").toString(),
                 "driver",
                 "--dir=" + root.resolve("driver"));

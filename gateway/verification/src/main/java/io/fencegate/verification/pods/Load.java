@@ -43,7 +43,7 @@ final class Load implements AutoCloseable {
         config = ClientConfig.of(aeronDirectory)
                 .withSequencer(
                         chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"),
-                        "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
+                        Network.clientEgress())
                 .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
                 .withCredentials(PRINCIPAL, secret);
         tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);

@@ -1,28 +1,23 @@
 package io.fencegate.verification.powercut;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
 import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code chaos powercut}: what a gateway has kept when the plug was pulled. */
 @Command(
@@ -44,7 +39,7 @@ import picocli.CommandLine.Spec;
                     + " 2 usage error; 3 skipped because mounting is not permitted; 4 data was lost (the"
                     + " journal is kept and its path printed)."
         })
-public final class PowercutCommand implements Callable<Integer> {
+public final class PowercutCommand extends IsolatedCommand {
     private static final int CUTS_PER_JOURNAL = 5;
     private static final int KILLS_BEFORE_MAX = 3;
 
@@ -53,14 +48,6 @@ public final class PowercutCommand implements Callable<Integer> {
 
     private static final String FREE_FLOOR = "8m";
 
-    private final Terminal terminal;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private OutputOptions output;
-
     @Option(
             names = "--cuts",
             paramLabel = "N",
@@ -68,22 +55,13 @@ public final class PowercutCommand implements Callable<Integer> {
             description = "Power cuts at each durability; default: ${DEFAULT-VALUE}.")
     private int cuts;
 
-    @Mixin
-    private SeedOption seed;
-
-    @Option(names = "--inside", hidden = true, description = "Already running in the private mount namespace.")
-    private boolean inside;
-
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
     /**
-     * The command.
+     * Creates the command.
      *
-     * @param terminal that it talks to
+     * @param terminal receives its output
      */
     public PowercutCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
@@ -91,18 +69,17 @@ public final class PowercutCommand implements Callable<Integer> {
         if (cuts < 1) {
             throw new CommandException(ExitCode.USAGE, "the number of power cuts must be at least 1: --cuts " + cuts);
         }
-        if (!inside) {
-            return MountNamespace.run(terminal, spec);
-        }
-        MountNamespace.endWithParent();
-        final long drawn = seed.draw();
-        terminal.printNotice("cutting power " + cuts + " times at each durability: seed=" + drawn + " ...");
+        return isolateMounts(this::run);
+    }
+
+    private ExitCode run(final long seed) {
+        terminal().printNotice("cutting power " + cuts + " times at each durability: seed=" + seed + " ...");
         boolean isKept = true;
         for (final Durability durability : Durability.values()) {
-            isKept &= run(durability, durability == Durability.PROCESS ? HEADROOM : 0, new Random(drawn));
+            isKept &= run(durability, durability == Durability.PROCESS ? HEADROOM : 0, new Random(seed));
         }
-        isKept &= run(Durability.PROCESS, 0, new Random(drawn));
-        return (isKept ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        isKept &= run(Durability.PROCESS, 0, new Random(seed));
+        return isKept ? ExitCode.DONE : ExitCode.VIOLATION;
     }
 
     private boolean run(final Durability durability, final int headroom, final Random chance) {
@@ -135,7 +112,7 @@ public final class PowercutCommand implements Callable<Integer> {
             }
             print(durability, headroom, done, rounds, result);
             if (!result.isKept()) {
-                terminal.printError(
+                terminal().printError(
                         result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
             return result.isKept();
@@ -148,13 +125,12 @@ public final class PowercutCommand implements Callable<Integer> {
             final int done,
             final CrashRounds rounds,
             final ComparisonResult result) {
-        terminal.print(result.appendTo(new ResultLine()
+        print(result.appendTo(new ResultLine()
                         .with("cuts", done)
                         .with("durability", durability.name().toLowerCase(Locale.ROOT))
                         .with("ceilingHeadroom", headroom)
                         .with("cutInStart", rounds.endedInStart())
-                        .with("pendingMost", rounds.pendingMost()))
-                .line(output.json()));
-        terminal.flush();
+                        .with("pendingMost", rounds.pendingMost())));
+        terminal().flush();
     }
 }

@@ -8,12 +8,12 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
+import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.network.Deployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -69,12 +69,9 @@ public final class ProxiesCommand extends IsolatedCommand {
     }
 
     private ExitCode run(final long seed) {
-        Deployment.mountRoot();
-        Shell.run("ip", "link", "set", "lo", "up");
-        final Path root = Deployment.ROOT.resolve("run");
-        Shell.run("mkdir", root.toString());
+        final Path root = MountNamespace.ROOT.resolve("run");
         final Installation installation = new Installation(
-                Deployment.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
+                MountNamespace.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
         final Product product = new Product(installation, root, true);
         final ResultLine summary = new ResultLine().with("seed", seed).with("faults", faults);
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
@@ -82,9 +79,7 @@ public final class ProxiesCommand extends IsolatedCommand {
                     .run(driver.aeronDirectoryName(), faults, summary);
         } finally {
             product.supervisor().killAll();
-            if (keep != null) {
-                Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());
-            }
+            Evidence.saveFiles(root, keep);
         }
         print(summary);
         return ExitCode.DONE;

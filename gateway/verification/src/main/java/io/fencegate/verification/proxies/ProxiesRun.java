@@ -2,6 +2,7 @@ package io.fencegate.verification.proxies;
 
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Findings;
@@ -11,9 +12,10 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
+import io.fencegate.verification.harness.deployment.Addresses;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
-import io.fencegate.verification.harness.deployment.ProxyProcess;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.workload.Coverage;
 import io.fencegate.verification.harness.workload.Coverage.Case;
@@ -21,8 +23,6 @@ import io.fencegate.verification.harness.workload.RemoteHistory;
 import io.fencegate.verification.harness.workload.RemoteHolder;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.History;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ProxiesRun {
     private final Product product;
     private final Random random;
     private final Gateway gateway;
-    private final List<ProxyProcess> proxies;
+    private final List<SupervisedServer> proxies;
 
     /** The faults, which a run takes in turn. */
     private enum Fault {
@@ -84,9 +84,12 @@ final class ProxiesRun {
         this.product = product;
         this.random = random;
         final Map<String, String> settings = Map.of("gateway.warmup", "0", "journal.segment.length", "4m");
-        gateway = new Gateway(product, new Gateway.Layout("gateway", 0, members, GATEWAY_PORT, true, settings));
+        // It serves the first of two partitions, whose names the holders use.
+        final Partition partition = new Partition(0, PartitionModel.COUNT);
+        final Addresses addresses = Addresses.local(members, GATEWAY_PORT);
+        gateway = new Gateway(product, new Gateway.Layout("gateway", partition, addresses, true, false, settings));
         proxies = IntStream.range(0, PROXIES)
-                .mapToObj(index -> new ProxyProcess(product, index, gateway.channel()))
+                .mapToObj(index -> product.localProxy(index, gateway.channel()))
                 .toList();
         product.supervisor().whileWaiting(javaClients::check);
     }
@@ -94,12 +97,12 @@ final class ProxiesRun {
     /** Runs the test and adds its counts to a summary. It throws a VIOLATION, after which the servers may still run. */
     void run(final String aeronDirectory, final int faults, final ResultLine summary) {
         final SupervisedServer sequencer = product.startSequencer(List.of());
-        proxies.forEach(ProxyProcess::start);
+        proxies.forEach(SupervisedServer::start);
         gateway.start();
         product.await("the sequencer to be ready", sequencer::isReady);
         awaitProxies();
         startClients(ClientConfig.of(aeronDirectory)
-                .withSequencer("0=" + Product.SEQUENCER)
+                .withSequencer(Product.SEQUENCER.sequencerEndpoints())
                 .withGateway(gateway.channel()));
         for (int i = 0; i < faults; i++) {
             final long takeOvers = coverage.count(Case.TAKE_OVER) + holders.size();
@@ -124,7 +127,7 @@ final class ProxiesRun {
 
     private void startClients(final ClientConfig config) {
         final RemoteHolder.Route route = new RemoteHolder.Route(
-                IntStream.range(0, PROXIES).mapToObj(ProxyProcess::portOf).toList(), REST_MS);
+                IntStream.range(0, PROXIES).mapToObj(Product::proxyPort).toList(), REST_MS);
         new PartitionModel(0).names("shared-").limit(RESOURCES).forEach(resource -> {
             javaClients.startContender(config, resource);
             holders.addAll(RemoteHolder.pair(resource, remote, coverage, random, route));
@@ -135,12 +138,12 @@ final class ProxiesRun {
     /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
     private void inject(final Fault fault) {
         holders.forEach(holder -> holder.keepAppending(true));
-        final ProxyProcess proxy = product.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
+        final SupervisedServer proxy = product.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
         final long failovers = coverage.count(Case.FAILOVER);
-        javaClients.recorder().fault(fault + "-" + proxy.process());
+        javaClients.recorder().fault(fault + "-" + proxy);
         switch (fault) {
             case PAUSE, LONG_PAUSE, PAUSE_AND_KILL ->
-                proxy.process().pause();
+                proxy.pause();
             case KILL, STOP -> proxy.stop(fault == Fault.STOP);
             default -> {
                 gateway.stop(
@@ -157,7 +160,7 @@ final class ProxiesRun {
             // The proxy wakes up with an old append, while its holder goes on elsewhere or has been replaced.
             holders.forEach(holder -> holder.keepAppending(random.nextBoolean()));
             product.supervisor().sleep(fault == Fault.PAUSE ? random.nextInt(1_000) : LONG_PAUSE_MS);
-            proxy.process().resume();
+            proxy.resume();
         } else if (fault != Fault.KILL_GATEWAY) {
             proxy.stop(false);
             proxy.start();
@@ -166,14 +169,14 @@ final class ProxiesRun {
         awaitProxies();
     }
 
-    private Optional<ProxyProcess> steadyProxy() {
+    private Optional<SupervisedServer> steadyProxy() {
         final int index =
                 holders.stream().mapToInt(RemoteHolder::steadyProxy).max().orElseThrow();
         return index < 0 ? Optional.empty() : Optional.of(proxies.get(index));
     }
 
     private void awaitProxies() {
-        product.supervisor().start(proxies.stream().map(ProxyProcess::process).toList());
+        product.supervisor().start(proxies);
     }
 
     private void check(final ResultLine summary) {
@@ -185,11 +188,7 @@ final class ProxiesRun {
                 .orElseThrow();
         final History history =
                 remote.merge(javaClients.history(null, name -> true).events(), journal);
-        try {
-            history.write(product.root().resolve("history.txt"));
-        } catch (final IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Evidence.saveHistory(history, product.root().resolve("history.txt"));
         final Findings findings = Properties.check(history);
         if (!findings.violations().isEmpty()) {
             throw Checks.violation(findings.violations().get(0).toString());

@@ -23,6 +23,7 @@ import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
+import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Product;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ public final class ContentCheck {
                 != gateway.partition().index()) {
             return;
         }
-        product.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses(), name, check));
+        product.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses().members(), name, check));
     }
 
     private static boolean attempt(final String source, final String name, final Predicate<String> check) {
@@ -191,7 +192,7 @@ public final class ContentCheck {
     /** Returns the first position that every journal of a gateway has kept. */
     public static long positionFirst(final Gateway gateway) {
         long first = 1;
-        for (final Gateway.Node node : gateway.nodes()) {
+        for (final Member node : gateway.nodes()) {
             try (JournalReader reader = JournalReader.open(node.journal())) {
                 first = Math.max(first, reader.positionFirst());
             }

@@ -8,7 +8,7 @@ import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.deployment.ProxyProcess;
+import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -44,7 +44,7 @@ public final class LogLoad {
     LogLoad(final PartitionModel model, final Random random) {
         this.model = model;
         this.random = random;
-        remote = new ProxyLoad(model.archive(), ProxyProcess.portOf(model.index()), random);
+        remote = new ProxyLoad(model.archive(), Product.proxyPort(model.index()), random);
         batches = new Batches(random);
         final List<ResourceModel> resources = model.resources();
         for (final History history :

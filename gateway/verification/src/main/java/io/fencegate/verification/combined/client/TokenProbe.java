@@ -30,7 +30,7 @@ public final class TokenProbe {
     /** Creates a probe whose clients use the given media driver. */
     public TokenProbe(final Product product, final String aeronDirectory, final PartitionModel model) {
         this.product = product;
-        config = ClientConfig.of(aeronDirectory).withSequencer("0=" + Product.SEQUENCER);
+        config = ClientConfig.of(aeronDirectory).withSequencer(Product.SEQUENCER.sequencerEndpoints());
         names = model.names("probe-").iterator();
     }
 

@@ -1,8 +1,8 @@
 package io.fencegate.verification.harness.deployment;
 
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.core.grant.Partition;
-import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.server.SupervisedServer;
@@ -13,10 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A single or replicated gateway on loopback, whose processes each have a disk. Not thread-safe. */
 public final class Gateway implements AutoCloseable {
@@ -31,62 +27,45 @@ public final class Gateway implements AutoCloseable {
 
     private static final String RESERVE = "1g";
 
-    private static final int PORTS_PER_MEMBER = 10;
     private static final int METRICS_PORT_OFFSET = 8;
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Member> nodes = new ArrayList<>();
     private final List<String> options;
     private final Product product;
     private final Partition partition;
     private final boolean usesInit;
-    private final int size;
-    private final int port;
+    private final Addresses addresses;
 
     /** Null for a replicated gateway, whose members have their own. */
     private final SupervisedServer driver;
-
-    /**
-     * A single gateway's process, or a member.
-     *
-     * @param process its process
-     * @param disk its data directory
-     * @param data the directory that has all of its state
-     * @param journal its journal
-     */
-    public record Node(SupervisedServer process, Disk disk, Path data, Path journal) {}
 
     /**
      * What a gateway is started with.
      *
      * @param name the prefix of its processes and disks
      * @param partition the partition that it serves
-     * @param size 1, or the number of members
-     * @param port its first port
+     * @param addresses one for a single gateway, or one for each member
      * @param isNew whether its first start creates the journal
+     * @param usesInit whether it checks in with the sequencer. {@code fencegate init} then precedes every start, in
+     *     place of a first {@code --floor 0}, and {@code metrics.listen} is probed after it.
      * @param settings further settings, by name
      */
-    public record Layout(String name, int partition, int size, int port, boolean isNew, Map<String, String> settings) {}
+    public record Layout(
+            String name,
+            Partition partition,
+            Addresses addresses,
+            boolean isNew,
+            boolean usesInit,
+            Map<String, String> settings) {}
 
     /** Mounts empty disks, but starts nothing. */
     public Gateway(final Product product, final Layout layout) {
-        this(product, layout, PartitionModel.COUNT, false);
-    }
-
-    /**
-     * Like {@link #Gateway(Product, Layout)}.
-     *
-     * @param partitions their number
-     * @param usesInit whether it checks in with the sequencer. {@code fencegate init} then precedes every start, in
-     *     place of a first {@code --floor 0}, and {@code metrics.listen} is probed after it.
-     */
-    public Gateway(final Product product, final Layout layout, final int partitions, final boolean usesInit) {
         this.product = product;
-        this.usesInit = usesInit;
-        partition = new Partition(layout.partition(), partitions);
-        size = layout.size();
-        port = layout.port();
+        usesInit = layout.usesInit();
+        partition = layout.partition();
+        addresses = layout.addresses();
         options = optionsOf(layout);
-        for (int i = 0; i < size; i++) {
+        for (int i = 0; i < addresses.size(); i++) {
             final String name = layout.name() + (isReplicated() ? "-member" + i : "");
             final Disk disk = new Disk(product.root().resolve(name));
             final List<Object> args = new ArrayList<>(List.of("gateway", "--dir", disk.root()));
@@ -94,17 +73,17 @@ public final class Gateway implements AutoCloseable {
                 args.addAll(List.of("--node", i));
             }
             if (usesInit) {
-                args.addAll(List.of("--set", Settings.METRICS_LISTEN.name() + "=" + endpoint(i, METRICS_PORT_OFFSET)));
+                args.addAll(List.of("--set", Settings.METRICS_LISTEN.name() + "=" + addresses.endpoint(i, METRICS_PORT_OFFSET)));
                 args.addAll(PATIENTLY);
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
-            final Path data = disk.root().resolve(isReplicated() ? "gateway" : "journal");
-            final Path journal = isReplicated() ? data.resolve("node" + i + "/journal") : data;
-            nodes.add(new Node(product.server(name, args, options, floor), disk, data, journal));
+            final Path directory = isReplicated() ? GatewayDirectory.member(disk.root(), i) : disk.root();
+            final List<String> command = product.serverCommand(args, options);
+            nodes.add(product.supervisor().add(new Member(i, disk, directory, product.logs(), command, floor)));
         }
         final List<Object> driverArgs =
-                List.of("driver", "--dir", nodes.get(0).disk.root());
-        driver = isReplicated() ? null : product.server(layout.name() + "-driver", driverArgs, options, List.of());
+                List.of("driver", "--dir", nodes.get(0).disk().root());
+        driver = isReplicated() ? null : product.server(layout.name() + "-driver", driverArgs, options);
     }
 
     private List<String> optionsOf(final Layout layout) {
@@ -112,20 +91,16 @@ public final class Gateway implements AutoCloseable {
         settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (usesInit) {
-            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), "0=" + Product.SEQUENCER);
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), Product.SEQUENCER.sequencerEndpoints());
         }
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
-            settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
+            settings.put(Settings.GATEWAY_MEMBERS.name(), addresses.members());
         } else {
-            settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), endpoint(0, 0));
-            settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), endpoint(0, 1));
+            settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), addresses.endpoint(0, 0));
+            settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), addresses.endpoint(0, 1));
         }
-        final Stream<String> own =
-                settings.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue());
-        return Stream.concat(own, Stream.of(product.sealKey()))
-                .flatMap(setting -> Stream.of("--set", setting))
-                .toList();
+        return product.options(settings);
     }
 
     /** Returns its share of the names. */
@@ -135,12 +110,17 @@ public final class Gateway implements AutoCloseable {
 
     /** Returns whether it has members. */
     public boolean isReplicated() {
-        return size > 1;
+        return addresses.size() > 1;
     }
 
     /** Returns its one process, or its members. */
-    public List<Node> nodes() {
+    public List<Member> nodes() {
         return nodes;
+    }
+
+    /** Returns the directory that has all of a node's state. */
+    public Path dataOf(final Member node) {
+        return isReplicated() ? node.disk().root().resolve("gateway") : node.journal();
     }
 
     /** Returns its settings, as options of a command. */
@@ -148,34 +128,29 @@ public final class Gateway implements AutoCloseable {
         return options;
     }
 
-    /** Returns its part of a connection string. */
-    public String addresses() {
-        return join(member -> endpoint(member, 0));
+    /** Returns where it listens. */
+    public Addresses addresses() {
+        return addresses;
     }
 
     /** Returns its Aeron channels. */
     public String channel() {
-        return join(member -> channelOf(port + member * PORTS_PER_MEMBER));
-    }
-
-    /** Returns the Aeron channel of the single gateway or member that has a first port. */
-    public static String channelOf(final int port) {
-        return "aeron:udp?endpoint=127.0.0.1:" + port + "|control=127.0.0.1:" + (port + 1);
+        return addresses.gatewayChannels();
     }
 
     /** Starts every process that is down, and waits until all are ready. */
     public void start() {
-        final List<Node> down =
-                nodes.stream().filter(node -> usesInit && node.process.isDown()).toList();
+        final List<Member> down =
+                nodes.stream().filter(node -> usesInit && node.isDown()).toList();
         // The member that has an imported journal must register it before member 0 asks for a new one.
         down.stream()
-                .sorted(Comparator.comparing(node -> Files.notExists(node.journal)))
+                .sorted(Comparator.comparing(node -> Files.notExists(node.journal())))
                 .forEach(node -> product.run(initArguments(node)));
         startDriver();
-        product.supervisor().start(nodes.stream().map(Node::process).toList());
-        for (final Node node : down) {
-            final String metrics = endpoint(nodes.indexOf(node), METRICS_PORT_OFFSET);
-            product.await(node.process + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
+        product.supervisor().start(nodes);
+        for (final Member node : down) {
+            final String metrics = addresses.endpoint(node.id(), METRICS_PORT_OFFSET);
+            product.await(node + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
         }
     }
 
@@ -185,14 +160,14 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    Object[] initArguments(final Node node) {
-        final List<Object> member = isReplicated() ? List.of("--node", nodes.indexOf(node)) : List.of();
-        return new Object[] {"init", "--dir", node.disk.root(), member, options, PATIENTLY};
+    Object[] initArguments(final Member node) {
+        final List<Object> member = isReplicated() ? List.of("--node", node.id()) : List.of();
+        return new Object[] {"init", "--dir", node.disk().root(), member, options, PATIENTLY};
     }
 
     /** Stops some nodes, with SIGTERM or SIGKILL. */
-    public void stop(final List<Node> stopped, final boolean isClean) {
-        stopped.forEach(node -> node.process.stop(isClean));
+    public void stop(final List<Member> stopped, final boolean isClean) {
+        stopped.forEach(node -> node.stop(isClean));
     }
 
     /** Ends all of its processes, and keeps its disks. */
@@ -207,14 +182,6 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         shutDown();
-        nodes.forEach(node -> Shell.run("umount", "--lazy", node.disk.root().toString()));
-    }
-
-    private String endpoint(final int member, final int offset) {
-        return "127.0.0.1:" + (port + member * PORTS_PER_MEMBER + offset);
-    }
-
-    private String join(final IntFunction<String> part) {
-        return IntStream.range(0, size).mapToObj(part).collect(Collectors.joining(","));
+        nodes.forEach(node -> Shell.run("umount", "--lazy", node.disk().root().toString()));
     }
 }

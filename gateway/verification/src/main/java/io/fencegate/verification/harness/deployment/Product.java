@@ -9,6 +9,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -16,22 +17,23 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Starts the servers and commands of the packaged product, and supervises the servers whenever it waits. Not
- * thread-safe.
+ * The packaged product in a directory. It starts the servers and commands through the shipped launcher, and supervises
+ * the servers whenever it waits. Not thread-safe.
  */
 public final class Product {
-    /** The address of the sequencer's only node. */
-    public static final String SEQUENCER = "127.0.0.1:13110";
+    /** The address of the sequencer that {@link #startSequencer} starts. */
+    public static final Addresses SEQUENCER = Addresses.local(1, 13110);
 
+    private static final int PROXY_PORT_FIRST = 13700;
     private static final int AUDITS_AT_ONCE = 3;
 
     private final Supervisor supervisor = new Supervisor();
@@ -41,13 +43,14 @@ public final class Product {
     private final boolean runsInProcess;
 
     /**
-     * Creates a seal key in the existing directory that holds all files of a round.
+     * Creates the directory that holds all files, and a seal key in it.
      *
      * @param runsInProcess whether {@link #run} and {@link #verify} call the commands in this JVM, which requires that
      *     the installation is this JVM's own build
      */
     public Product(final Installation installation, final Path root, final boolean runsInProcess) {
         this(installation, root, runsInProcess, new AtomicInteger());
+        Shell.run("mkdir", "-p", root.toString());
         SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
@@ -72,43 +75,65 @@ public final class Product {
         return root;
     }
 
+    /** Returns the directory of the logs. */
+    public Path logs() {
+        return root.resolve("log");
+    }
+
     /** Returns the sequencer's data directory. */
     public Path sequencerDirectory() {
         return root.resolve("sequencer");
     }
 
-    /** Starts the sequencer with further options, without waiting for it. */
+    /** Starts a sequencer of one node on loopback with further options, without waiting for it. */
     public SupervisedServer startSequencer(final List<String> options) {
-        final String members = Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER;
-        final SupervisedServer sequencer = server(
-                "sequencer",
-                List.of(
-                        "sequencer",
-                        "--node",
-                        "0",
-                        "--dir",
-                        sequencerDirectory(),
-                        "--set",
-                        members,
-                        "--set",
-                        sealKey()),
-                options,
-                List.of());
+        final List<String> settings = options(Map.of(Settings.SEQUENCER_MEMBERS.name(), SEQUENCER.members()));
+        final SupervisedServer sequencer =
+                server("sequencer", "sequencer", "--node", 0, "--dir", sequencerDirectory(), settings, options);
         sequencer.start();
         return sequencer;
     }
 
-    /** Returns the setting of the seal key, as {@code name=value}. */
-    String sealKey() {
-        return Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root);
+    /** Returns a stopped proxy, which reaches its servers over UDP. The options say where it listens. */
+    public SupervisedServer proxy(
+            final String name, final Addresses sequencer, final String channels, final List<String> options) {
+        final List<String> servers = List.of(
+                "--set=client.sequencer.endpoints=" + sequencer.sequencerEndpoints(),
+                "--set=client.gateway.channel=" + channels);
+        return server(name, "proxy", "--dir", root.resolve(name), servers, options);
     }
 
-    /** Returns a stopped server, which is supervised from now on. */
-    SupervisedServer server(
-            final String name, final List<?> args, final List<String> options, final List<String> firstStartOptions) {
-        final List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(launcher(expand(args, options)));
-        return supervisor.add(new SupervisedServer(name, root.resolve("log"), command, firstStartOptions));
+    /** Returns a stopped proxy of the sequencer on loopback, with a number from 0. */
+    public SupervisedServer localProxy(final int index, final String channels) {
+        final Map<String, String> settings =
+                Map.of("proxy.listen", "127.0.0.1:" + proxyPort(index), "client.timeout", "5s");
+        return proxy("proxy" + index, SEQUENCER, channels, options(settings));
+    }
+
+    /** Returns the TCP port of a {@link #localProxy}. */
+    public static int proxyPort(final int index) {
+        return PROXY_PORT_FIRST + index;
+    }
+
+    /** Returns settings, by name, and the seal key as the options of a command. */
+    public List<String> options(final Map<String, String> settings) {
+        final Map<String, String> all = new TreeMap<>(settings);
+        all.putIfAbsent(
+                Settings.SEAL_KEY_FILE.name(), DataDirectory.sealKey(root).toString());
+        return all.entrySet().stream()
+                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
+                .toList();
+    }
+
+    /** Returns a stopped server, which is supervised from now on. An argument that is a list is expanded. */
+    public SupervisedServer server(final String name, final Object... args) {
+        return supervisor.add(new SupervisedServer(name, logs(), serverCommand(args), List.of()));
+    }
+
+    /** As under systemd, a server has its own session. In that of the clients, it would starve on a busy machine. */
+    List<String> serverCommand(final Object... args) {
+        return Stream.concat(Stream.of("setsid"), launcher(expand(args)).stream())
+                .toList();
     }
 
     /** Starts a command. An argument that is a list is expanded. */
@@ -118,8 +143,8 @@ public final class Product {
         final List<String> command = launcher(expand(args));
         return new Invocation(
                 "fencegate " + Stream.of(args).map(Object::toString).toList(),
-                ChildProcess.startCommand(name, root.resolve("log"), command),
-                root.resolve("log").resolve(name + ".log"));
+                ChildProcess.startCommand(name, logs(), command),
+                logs().resolve(name + ".log"));
     }
 
     /** Runs a command that must succeed, and returns its standard output. */

@@ -30,18 +30,17 @@ public final class Refusals {
     }
 
     /** Runs {@code init}, which must refuse a node's directory. */
-    public Advice ofInit(final Gateway gateway, final Gateway.Node node) {
+    public Advice ofInit(final Gateway gateway, final Member node) {
         final Invocation init = product.finish(product.start(gateway.initArguments(node)));
         if (init.process().exitCode() != ExitCode.REFUSED.code()) {
-            throw Checks.violation(init + " did not refuse " + node.process() + ": " + init.out() + " " + init.err());
+            throw Checks.violation(init + " did not refuse " + node + ": " + init.out() + " " + init.err());
         }
         return require(gateway, init.err());
     }
 
     /** Starts every node without {@code init}. None may become ready; those that wait instead of exiting are killed. */
     public List<Advice> ofStart(final Gateway gateway) {
-        final List<SupervisedServer> processes =
-                gateway.nodes().stream().map(Gateway.Node::process).toList();
+        final List<Member> processes = gateway.nodes();
         gateway.startDriver();
         for (final SupervisedServer process : processes) {
             process.tolerate(ExitCode.USAGE);
@@ -64,7 +63,7 @@ public final class Refusals {
 
     /** Runs an action that replaces a single gateway while it serves. That must then stop by itself. */
     public Advice ofReplaced(final Gateway gateway, final Runnable replacement) {
-        final SupervisedServer process = gateway.nodes().get(0).process();
+        final SupervisedServer process = gateway.nodes().get(0);
         process.tolerate(ExitCode.USAGE);
         replacement.run();
         product.await(process + " to stop, because it was replaced", process::isDown);

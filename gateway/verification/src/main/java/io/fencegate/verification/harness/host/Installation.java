@@ -15,7 +15,7 @@ public final class Installation {
      * For servers that live for seconds, the optimising compiler costs more than it gives. A media driver fills its
      * counters file at each start, and needs only a fraction of the default length.
      */
-    private static final String QUICK_FLAGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
+    public static final String QUICK_FLAGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
 
     private final Path home;
     private final String cache;

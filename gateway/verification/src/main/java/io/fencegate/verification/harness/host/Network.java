@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * One network namespace per host, each joined by a veth pair to a bridge in the caller's namespace, where the clients run.
- * The caller must be in private network and mount namespaces. Not thread-safe.
+ * The caller must be an isolated command. Not thread-safe.
  */
 public final class Network {
     /** Stands for the clients where a host number is expected. */
@@ -35,7 +35,6 @@ public final class Network {
     /** Creates the hosts. With tunnels, {@link #address} is inside them, and faults hit the encrypted packets. */
     public Network(final int hosts, final boolean hasTunnels) {
         linkAddress = hasTunnels ? Tunnels::underlayAddress : Network::address;
-        run(CLIENTS, "ip link set lo up");
         run(CLIENTS, "ip link add name switch type bridge");
         run(CLIENTS, "ip address add " + linkAddress.apply(CLIENTS) + "/24 dev switch");
         run(CLIENTS, "ip link set dev switch up");
@@ -88,6 +87,11 @@ public final class Network {
     /** Returns a host's IP address. */
     public static String address(final int host) {
         return "10.26.0." + (host + 1);
+    }
+
+    /** Returns the channel on which the clients receive the sequencer's responses. */
+    public static String clientEgress() {
+        return "aeron:udp?endpoint=" + address(CLIENTS) + ":0";
     }
 
     /** Returns the prefix of a command that is to run on a host. */

@@ -11,6 +11,7 @@ import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -20,11 +21,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -36,7 +37,7 @@ import java.util.stream.IntStream;
  *        └── local clients
  * </pre>
  *
- * <p>The processes ends the processes. Not thread-safe.
+ * <p>The {@link LocalDeployment} ends them. Not thread-safe.
  */
 public final class LoopbackDeployment {
     private static final int NODES = 3;
@@ -46,6 +47,9 @@ public final class LoopbackDeployment {
 
     private final Supervisor supervisor = new Supervisor();
     private final int portFirst = PortFinder.inARow(HOST, NODES * MemberEndpoints.PORTS + 2);
+    private final Addresses nodeAddresses =
+            new Addresses(Collections.nCopies(NODES, HOST), portFirst, MemberEndpoints.PORTS);
+    private final Addresses gatewayAddress = new Addresses(List.of(HOST), portFirst + NODES * MemberEndpoints.PORTS, 0);
     private final LocalDeployment processes;
     private final Path memory;
     private final List<SupervisedServer> nodes;
@@ -137,14 +141,12 @@ public final class LoopbackDeployment {
 
     /** Returns the sequencer's endpoints for clients. */
     public String sequencerEndpoints() {
-        return IntStream.range(0, NODES)
-                .mapToObj(id -> id + "=" + nodeEndpoint(id))
-                .collect(Collectors.joining(","));
+        return nodeAddresses.sequencerEndpoints();
     }
 
     /** Returns the gateway's channel for remote clients. */
     public String gatewayChannel() {
-        return "aeron:udp?endpoint=" + gatewayEndpoint(0) + "|control=" + gatewayEndpoint(1);
+        return gatewayAddress.gatewayChannels();
     }
 
     /** Returns the media driver directory for remote clients. */
@@ -168,12 +170,10 @@ public final class LoopbackDeployment {
     }
 
     private ChildProcess launchNode(final String name, final int id) {
-        final String members =
-                IntStream.range(0, NODES).mapToObj(this::nodeEndpoint).collect(Collectors.joining(","));
         return launchServer(
                 name,
                 List.of("sequencer", "--node", Integer.toString(id)),
-                Map.of(Settings.SEQUENCER_MEMBERS, members));
+                Map.of(Settings.SEQUENCER_MEMBERS, nodeAddresses.members()));
     }
 
     private ChildProcess launchGateway(final String name) {
@@ -182,9 +182,9 @@ public final class LoopbackDeployment {
                 List.of("gateway", "--floor", Long.toString(floor)),
                 Map.of(
                         Settings.GATEWAY_UDP_REQUESTS,
-                        gatewayEndpoint(0),
+                        gatewayAddress.endpoint(0, 0),
                         Settings.GATEWAY_UDP_RESPONSES,
-                        gatewayEndpoint(1)));
+                        gatewayAddress.endpoint(0, 1)));
     }
 
     private ChildProcess launchServer(
@@ -197,14 +197,6 @@ public final class LoopbackDeployment {
         final List<String> args = new ArrayList<>(command);
         settings.forEach((setting, value) -> args.addAll(List.of("--set", setting.name() + "=" + value)));
         return processes.launchServer(name, args.toArray(String[]::new));
-    }
-
-    private String nodeEndpoint(final int id) {
-        return HOST + ":" + (portFirst + id * MemberEndpoints.PORTS);
-    }
-
-    private String gatewayEndpoint(final int offset) {
-        return HOST + ":" + (portFirst + NODES * MemberEndpoints.PORTS + offset);
     }
 
     private Path aeronDirectoryOf(final int id) {

@@ -3,12 +3,10 @@ package io.fencegate.verification.network.resilience;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.resilience.client.ClientProcess;
 import io.fencegate.verification.network.resilience.client.RemoteClient;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -88,11 +86,7 @@ final class ResilienceRun {
         fault.body().accept(scenario);
         scenario.finish();
         final History history = scenario.history();
-        try {
-            history.write(logFile(fault, "history"));
-        } catch (final IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Evidence.saveHistory(history, logFile(fault, "history"));
         final ScenarioChecks checks = new ScenarioChecks(scenario);
         checks.checkFinished(fault.expected(), new ClientTimeline(scenario).outcome(), history);
         return checks;
@@ -144,11 +138,7 @@ final class ResilienceRun {
                                 (report.atNs() - scenario.injectedNs()) / 1e9,
                                 report)))
                 .toList();
-        try {
-            Files.write(logFile(fault, "reports"), lines);
-        } catch (final IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Evidence.saveLines(lines, logFile(fault, "reports"));
     }
 
     private Path logFile(final RecoveryFault fault, final String extension) {
