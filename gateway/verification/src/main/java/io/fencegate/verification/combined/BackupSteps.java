@@ -4,6 +4,7 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Shell;
@@ -42,11 +43,6 @@ final class BackupSteps {
         this.servers = servers;
         this.random = random;
         product = partition.product();
-    }
-
-    /** Returns the number of backups that were made, restored and compared. */
-    int count() {
-        return all.size();
     }
 
     /** A backup while the load runs, and nothing else happens. */
@@ -206,6 +202,7 @@ final class BackupSteps {
             partition.contents().checkGateway(trial, partition.model(), range.positionLast());
         }
         all.add(directory);
+        partition.counts().add(Count.BACKUPS_RESTORED);
         newest = new Backup(directory, range);
     }
 

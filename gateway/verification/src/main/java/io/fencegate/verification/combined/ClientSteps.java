@@ -2,6 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.verification.combined.client.TimedOutWrites;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
@@ -18,7 +19,6 @@ final class ClientSteps {
     private final Product product;
     private final ServerSteps servers;
     private final Random random;
-    private int timeoutsSettled;
 
     ClientSteps(final PartitionRun partition, final ServerSteps servers, final Random random) {
         this.partition = partition;
@@ -52,7 +52,7 @@ final class ClientSteps {
         final long turns = partition.load().logs().requestQuietTurn();
         partition.load().resume();
         product.await(
-                "the quiet resources to be held", () -> partition.load().logs().quietTurns() >= turns);
+                "the quiet resources to be held", () -> partition.counts().count(Count.QUIET_TURNS) >= turns);
     }
 
     /** Writes time out at a paused gateway, which then accepts them, or refuses them because its disks are full. */
@@ -73,7 +73,7 @@ final class ClientSteps {
             if (outcome == TimedOutWrites.Outcome.REFUSED && !isDiskFull) {
                 throw Checks.violation("a write has failed after a timeout, although none was refused");
             }
-            timeoutsSettled += outcome == TimedOutWrites.Outcome.UNKNOWN ? 0 : 1;
+            partition.counts().add(Count.TIMEOUTS_SETTLED, outcome == TimedOutWrites.Outcome.UNKNOWN ? 0 : 1);
         }
     }
 
@@ -83,10 +83,5 @@ final class ClientSteps {
                 .awaitResult(
                         "a holder with a short timeout to write",
                         () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random));
-    }
-
-    /** Returns how often a holder has learnt from its next write what had become of those that timed out. */
-    int timeoutsSettled() {
-        return timeoutsSettled;
     }
 }

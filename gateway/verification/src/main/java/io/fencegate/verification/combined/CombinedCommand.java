@@ -7,6 +7,8 @@ import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.combined.model.Count;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
@@ -15,6 +17,7 @@ import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +93,7 @@ public final class CombinedCommand extends IsolatedCommand {
                 isQuickCheck() ? Installation.Kind.QUICK_LINKED : Installation.Kind.QUICK);
         final long fromNs = System.nanoTime();
 
-        final Totals totals = new Totals();
+        final Coverage<Count> totals = new Coverage<>(Count.class);
         int rounds = 0;
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             do {
@@ -101,7 +104,7 @@ public final class CombinedCommand extends IsolatedCommand {
                 .with("seed", first)
                 .with("rounds", rounds)
                 .with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
-        print(totals.addTo(summary));
+        print(totals.appendTo(summary, EnumSet.allOf(Count.class)));
         return ExitCode.DONE;
     }
 
@@ -111,7 +114,7 @@ public final class CombinedCommand extends IsolatedCommand {
     }
 
     private void runRound(
-            final Installation installation, final String aeronDirectory, final long roundSeed, final Totals totals) {
+            final Installation installation, final String aeronDirectory, final long roundSeed, final Coverage<Count> totals) {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);

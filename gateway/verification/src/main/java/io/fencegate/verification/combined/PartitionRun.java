@@ -7,9 +7,11 @@ import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.Followers;
 import io.fencegate.verification.combined.client.TokenProbe;
 import io.fencegate.verification.combined.client.WriteLoad;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
@@ -29,6 +31,7 @@ final class PartitionRun implements AutoCloseable {
     private static final int PORT_FIRST = 13200;
     private static final int PORTS_PER_PARTITION = 100;
 
+    private final Coverage<Count> counts = new Coverage<>(Count.class);
     private final Product product;
     private final ContentCheck contents;
     private final Map<String, String> settings;
@@ -40,7 +43,6 @@ final class PartitionRun implements AutoCloseable {
     private Gateway previous;
     private SupervisedServer proxy;
     private int gateways;
-    private long trimmed;
 
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
@@ -50,12 +52,12 @@ final class PartitionRun implements AutoCloseable {
             final Map<String, String> settings,
             final Random random) {
         this.product = product;
-        contents = new ContentCheck(product, aeronDirectory);
+        contents = new ContentCheck(product, aeronDirectory, counts);
         this.settings = settings;
         model = new PartitionModel(index);
-        load = new WriteLoad(model, aeronDirectory, random);
-        followers = new Followers(product, model);
-        probe = new TokenProbe(product, aeronDirectory, model);
+        load = new WriteLoad(model, counts, aeronDirectory, random);
+        followers = new Followers(product, model, counts);
+        probe = new TokenProbe(product, aeronDirectory, model, counts);
         product.supervisor().whileWaiting(load::check);
     }
 
@@ -96,9 +98,8 @@ final class PartitionRun implements AutoCloseable {
         return proxy;
     }
 
-    /** Returns the most records that retention was seen to have removed. */
-    long trimmed() {
-        return trimmed;
+    Coverage<Count> counts() {
+        return counts;
     }
 
     /** Returns a stopped gateway with empty disks at the partition's address. */
@@ -188,18 +189,18 @@ final class PartitionRun implements AutoCloseable {
 
     /** Resumes the load, and returns once a number of further writes are acknowledged. */
     void awaitWrites(final int count) {
-        final long target = load.acknowledged() + count;
+        final long target = counts.count(Count.ACKNOWLEDGED) + count;
         load.resume();
-        awaitUnderFullLoad(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
+        awaitUnderFullLoad(count + " writes to be acknowledged", () -> counts.count(Count.ACKNOWLEDGED) >= target);
     }
 
     /** Resumes the load, and returns once the kept resources were taken over and written again, and the job ran. */
     void awaitTurns() {
-        final long ticks = load.ticks();
-        final long turns = load.logs().turns();
+        final long ticks = counts.count(Count.TICKS);
+        final long turns = counts.count(Count.TAKE_OVERS);
         load.resume();
-        product.await("a take-over", () -> load.logs().turns() > turns);
-        product.await("the job with a minimum hold time to run", () -> load.ticks() > ticks);
+        product.await("a take-over", () -> counts.count(Count.TAKE_OVERS) > turns);
+        product.await("the job with a minimum hold time to run", () -> counts.count(Count.TICKS) > ticks);
     }
 
     /** Waits for a condition that writes bring about, and meanwhile lets the load run without rests. */
@@ -220,7 +221,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Checks that no history is missing but what retention was allowed to remove. */
     void checkRetained(final long positionFirst) {
-        trimmed = Math.max(trimmed, positionFirst - 1);
+        counts.add(Count.TRIMMED, Math.max(0, positionFirst - 1 - counts.count(Count.TRIMMED)));
         if (settings.containsKey(Settings.JOURNAL_RETAIN_LENGTH.name())) {
             model.allowTrim(positionFirst);
         }

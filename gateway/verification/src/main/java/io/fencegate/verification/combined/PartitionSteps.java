@@ -3,7 +3,9 @@ package io.fencegate.verification.combined;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,7 @@ final class PartitionSteps {
      *
      * @throws CommandException VIOLATION with the step that failed
      */
-    void run(final Totals totals) {
+    void run(final Coverage<Count> totals) {
         String current = "start of " + this;
         try {
             sequencer.runStep(false, this::begin);
@@ -57,7 +59,7 @@ final class PartitionSteps {
                     sequencer.runStep(step.losesLeases(), () -> take(step));
                     terminal.printNotice(
                             current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
-                    totals.onStep();
+                    totals.add(Count.STEPS);
                 }
             }
             current = "end of " + this;
@@ -89,13 +91,16 @@ final class PartitionSteps {
         partition.check();
     }
 
-    private void finish(final Totals totals) {
+    private void finish(final Coverage<Count> totals) {
         partition.stopAndVerify();
         actions.backups().verifyAll();
         final ContentCheck.Range range =
                 ContentCheck.checkJournal(partition.gateway().nodes().get(0).journal(), partition.model());
         partition.close();
-        totals.add(partition, actions, range);
+        totals.add(Count.RECLAIMS_RETAINED, range.reclaims());
+        for (final Count each : Count.values()) {
+            totals.add(each, partition.counts().count(each));
+        }
     }
 
     @Override

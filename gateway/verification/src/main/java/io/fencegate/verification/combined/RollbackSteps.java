@@ -2,6 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Refusals;
@@ -30,12 +31,7 @@ final class RollbackSteps {
         this.servers = servers;
         this.backups = backups;
         this.random = random;
-        refusals = new Refusals(partition.product());
-    }
-
-    /** Returns the number of refusals that named a command. */
-    int refusals() {
-        return refusals.count();
+        refusals = new Refusals(partition.product(), () -> partition.counts().add(Count.DIRECTORIES_REFUSED));
     }
 
     /** One member's directory is put back. It must copy what it lacks, and nothing is lost. */

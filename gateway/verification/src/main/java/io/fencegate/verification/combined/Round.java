@@ -2,9 +2,11 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +48,7 @@ final class Round {
      *
      * @throws CommandException VIOLATION with the step that failed
      */
-    void run(final Totals totals) {
+    void run(final Coverage<Count> totals) {
         final List<Thread> threads = new ArrayList<>();
         try {
             sequencer.start();
@@ -74,7 +76,7 @@ final class Round {
         }
     }
 
-    private Thread start(final PartitionSteps partition, final Totals totals) {
+    private Thread start(final PartitionSteps partition, final Coverage<Count> totals) {
         final Thread thread = new Thread(() -> partition.run(totals), partition.toString());
         thread.setUncaughtExceptionHandler((source, thrown) -> failure.compareAndSet(null, thrown));
         thread.start();

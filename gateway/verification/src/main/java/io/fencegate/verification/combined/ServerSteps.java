@@ -4,6 +4,7 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
@@ -23,7 +24,6 @@ final class ServerSteps {
     private final PartitionRun partition;
     private final Product product;
     private final Random random;
-    private int ceilingsApplied;
 
     ServerSteps(final PartitionRun partition, final Random random) {
         this.partition = partition;
@@ -105,13 +105,8 @@ final class ServerSteps {
                     throw Checks.violation("the token floor " + floor + " is not above " + ceiling);
                 }
             }
-            ceilingsApplied++;
+            partition.counts().add(Count.CEILINGS_APPLIED);
         }
-    }
-
-    /** Returns how many starts have turned a token ceiling into a floor. */
-    int ceilingsApplied() {
-        return ceilingsApplied;
     }
 
     /** Restarts every node while its disk is below the reserve and nobody writes, and then frees space. */
@@ -139,10 +134,13 @@ final class ServerSteps {
 
     /** Takes every disk below the reserve, and returns once a write is refused. */
     void shrinkDisks() {
-        final long refused = partition.load().refusedAsFull();
+        final long refused = refusedAsFull();
         partition.gateway().nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
-        partition.awaitUnderFullLoad(
-                "a write to be refused", () -> partition.load().refusedAsFull() > refused);
+        partition.awaitUnderFullLoad("a write to be refused", () -> refusedAsFull() > refused);
+    }
+
+    private long refusedAsFull() {
+        return partition.counts().count(Count.REFUSED_AS_FULL);
     }
 
     void freeDisks() {
@@ -153,14 +151,14 @@ final class ServerSteps {
     void fillDisk() {
         final Gateway gateway = partition.gateway();
         final Member node = anyNode();
-        final long refused = partition.load().refusedAsFull();
+        final long refused = refusedAsFull();
         if (gateway.isReplicated()) {
             node.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
         }
         // Sealing a segment frees space, so the disk is filled repeatedly.
         partition.awaitUnderFullLoad("the full disk to take effect", () -> {
             node.disk().fill();
-            return !node.isAlive() || partition.load().refusedAsFull() > refused;
+            return !node.isAlive() || refusedAsFull() > refused;
         });
         node.disk().free();
         if (gateway.isReplicated()) {

@@ -6,12 +6,10 @@ import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.server.Supervisor;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Waits on a running deployment, supervising its members and watching its clients meanwhile. Not thread-safe. */
 final class Monitor {
@@ -26,16 +24,11 @@ final class Monitor {
         this.deployment = deployment;
         this.clients = clients;
         supervisor = deployment.supervisor();
-        supervisor.whileWaiting(clients::check);
     }
 
     /** Waits for a condition. A timeout, an unexpected exit or a client's failure is thrown as a VIOLATION. */
     void await(final String what, final BooleanSupplier condition) {
         supervisor.await(what, condition);
-    }
-
-    void awaitEach(final Supplier<List<?>> outstanding) {
-        supervisor.awaitEach("the workload", outstanding);
     }
 
     void sleep(final long durationMs) {

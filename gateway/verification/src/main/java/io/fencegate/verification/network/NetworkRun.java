@@ -11,7 +11,6 @@ import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.harness.workload.FinalCheck;
 import io.fencegate.verification.harness.workload.LogWorkload;
 import io.fencegate.verification.history.History;
@@ -24,24 +23,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
-/** Injects faults one after another into one deployment under load, and judges the result. Not thread-safe. */
+/** Injects faults one after another into one deployment under load, and checks the result. Not thread-safe. */
 final class NetworkRun {
-    private final Clients clients = new Clients();
-    private final LogWorkload logs = new LogWorkload(clients);
     private final List<String> violations = new ArrayList<>();
     private final Map<String, JournalHash> destroyedJournals = new LinkedHashMap<>();
     private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
     private final Terminal terminal;
     private final Deployment deployment;
+    private final LogWorkload workload;
+    private final Clients clients;
     private final Monitor monitor;
     private int completed;
 
     NetworkRun(final Terminal terminal, final Deployment deployment) {
         this.terminal = terminal;
         this.deployment = deployment;
+        workload = new LogWorkload(deployment.supervisor());
+        clients = workload.clients();
         monitor = new Monitor(deployment, clients);
     }
 
@@ -56,7 +58,6 @@ final class NetworkRun {
         final long fromNs = System.nanoTime();
         String step = "start";
         boolean isComplete = false;
-        List<WriteLedger> ledgers = List.of();
         try {
             start(new Random(random.nextLong()));
             for (final Fault fault : faults) {
@@ -65,9 +66,8 @@ final class NetworkRun {
                 completed++;
             }
             step = "shutdown";
-            monitor.awaitEach(logs::stalled);
-            monitor.awaitEach(logs::missing);
-            ledgers = clients.stop();
+            workload.awaitProgress();
+            workload.finish();
             deployment.network().check(summary);
             stopGateways();
             isComplete = true;
@@ -78,7 +78,7 @@ final class NetworkRun {
             clients.stop();
         }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
-        judge(isComplete, ledgers, summary, keep);
+        check(isComplete, summary, keep);
         return violations;
     }
 
@@ -94,7 +94,7 @@ final class NetworkRun {
         final ClientConfig config = deployment.clientConfig();
         clients.start(config);
         monitor.awaitService();
-        logs.start(config, Deployment.PROXY_PORT, random);
+        workload.startLogClients(config, Deployment.PROXY_PORT, random);
         monitor.awaitHealthy();
         terminal.printNotice("started: tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
@@ -115,8 +115,8 @@ final class NetworkRun {
         final long removedNs = System.nanoTime();
         monitor.awaitHealthy();
         // Progress counts from the end of the previous fault, so this rarely waits, and the next check covers this one.
-        monitor.awaitEach(logs::stalled);
-        logs.mark();
+        workload.awaitProgress();
+        workload.mark();
         final ResultLine line = new ResultLine()
                 .with("member", target.toString())
                 .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs))
@@ -135,7 +135,6 @@ final class NetworkRun {
 
     /** Followers stop first, so that no election adds to some of the journals only. */
     private void stopGateways() {
-        clients.check();
         deployment.proxy().stop();
         deployment.driver().kill();
         monitor.sleep(1_000);
@@ -147,26 +146,23 @@ final class NetworkRun {
         deployment.members(Service.SEQUENCER).forEach(Member::kill);
     }
 
-    /** After a failed fault the journals may lag or be damaged on purpose, so only what the clients saw is judged. */
-    private void judge(
-            final boolean isComplete, final List<WriteLedger> ledgers, final ResultLine summary, final Path keep) {
-        final List<Member> gateways = deployment.members(Service.GATEWAY);
-        final Path journal = isComplete ? gateways.get(0).journal() : null;
+    /** After a failed fault the journals may lag or be damaged on purpose, so only what the clients saw is checked. */
+    private void check(final boolean isComplete, final ResultLine summary, final Path keep) {
         final long fromNs = System.nanoTime();
         Evidence.saveFiles(MountNamespace.ROOT, keep);
-        // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves that resource
-        // out.
-        final History sealed = clients.history(journal, resource -> !resource.equals(LogWorkload.SHARED));
-        final History history = isComplete ? logs.history(journal) : sealed;
+        final SortedMap<String, Path> journals = new TreeMap<>();
+        deployment.members(Service.GATEWAY).forEach(member -> journals.put(member.toString(), member.journal()));
+        final History history =
+                isComplete ? workload.history(journals.get(journals.firstKey())) : clients.history(null, name -> true);
         if (keep != null) {
             Evidence.saveHistory(history, keep.resolve("history"));
         }
-        final FinalCheck check = new FinalCheck(violations, summary);
-        check.history(history, isComplete ? sealed : null, isComplete);
         if (isComplete) {
-            check.journals(gateways.stream().collect(Collectors.toMap(Member::toString, Member::journal)), ledgers);
-            check.destroyedJournals(destroyedJournals, journal);
-            violations.addAll(logs.compare(journal, ledgers, summary));
+            violations.addAll(workload.check(history, journals, destroyedJournals, summary));
+        } else {
+            final FinalCheck check = new FinalCheck(summary);
+            check.abortedHistory(history);
+            violations.addAll(check.violations());
         }
         summary.with("events", history.events().size())
                 .with("checkSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -95,7 +96,7 @@ final class ChartRun {
             load.finish();
             stopAll();
             summary.with("restarts", restarts);
-            final Map<String, Path> journals = new TreeMap<>();
+            final SortedMap<String, Path> journals = new TreeMap<>();
             IntStream.range(0, gateway.size()).forEach(member -> journals.put("member" + member, journal(member)));
             return load.check(journals, destroyedJournals, summary);
         } catch (final CommandException failed) {

@@ -7,10 +7,9 @@ import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.harness.load.WriteLedger;
 import io.fencegate.verification.harness.server.Supervisor;
-import io.fencegate.verification.harness.workload.FinalCheck;
 import io.fencegate.verification.harness.workload.LogWorkload;
+import io.fencegate.verification.history.History;
 import io.fencegate.verification.pods.kubernetes.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,20 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 
 /** The clients of {@code chaos network}, which log in with the chart's Secrets here. Not thread-safe. */
 final class Load implements AutoCloseable {
     /** The principal that {@code create-secrets} makes for applications. */
     static final String PRINCIPAL = "app";
 
-    private final Clients clients = new Clients();
-    private final LogWorkload logs = new LogWorkload(clients);
     private final LeaseFlood leases = new LeaseFlood();
     private final Supervisor supervisor;
+    private final LogWorkload workload;
+    private final Clients clients;
     private final ClientConfig config;
     private final ProxyTunnel tunnel;
     private boolean usesProxy;
-    private List<WriteLedger> ledgers = List.of();
 
     /** Starts no client yet. */
     Load(final Cluster cluster, final Supervisor supervisor, final Chart chart, final String aeronDirectory) {
@@ -47,7 +46,8 @@ final class Load implements AutoCloseable {
                 .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
                 .withCredentials(PRINCIPAL, secret);
         tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);
-        supervisor.whileWaiting(clients::check);
+        workload = new LogWorkload(supervisor);
+        clients = workload.clients();
         supervisor.whileWaiting(() -> tunnel.route(cluster.endpoints(Chart.PROXY)));
     }
 
@@ -67,7 +67,7 @@ final class Load implements AutoCloseable {
         if (!anonymous.startsWith("-NOAUTH")) {
             throw Checks.violation("without a login, the proxy replied: " + anonymous);
         }
-        logs.start(config, tunnel.port(), random);
+        workload.startLogClients(config, tunnel.port(), random);
         usesProxy = true;
     }
 
@@ -83,13 +83,13 @@ final class Load implements AutoCloseable {
     /** Waits until every kind of client has made progress from now on. */
     void awaitService() {
         clients.progress().mark();
-        logs.mark();
+        workload.mark();
         // The round in progress may have begun earlier.
         final long rounds = leases.rounds() + 2;
         supervisor.awaitEach("the clients", () -> {
             final List<Object> missing = new ArrayList<>(List.of(Operation.LEASE, Operation.WRITE, Operation.READ));
             missing.removeAll(clients.progress().delaysNs().keySet());
-            missing.addAll(usesProxy ? logs.stalled() : List.of());
+            missing.addAll(usesProxy ? workload.stalled() : List.of());
             missing.addAll(leases.rounds() < rounds ? List.of("renewal of all leases") : List.of());
             return missing;
         });
@@ -97,9 +97,7 @@ final class Load implements AutoCloseable {
 
     /** Stops the clients, once they have met every case that the checks require. */
     void finish() {
-        supervisor.awaitEach("the clients", logs::missing);
-        ledgers = clients.stop();
-        clients.check();
+        workload.finish();
     }
 
     /**
@@ -108,14 +106,11 @@ final class Load implements AutoCloseable {
      * @param destroyed the digests of the journals that steps have deleted
      */
     List<String> check(
-            final Map<String, Path> journals, final Map<String, JournalHash> destroyed, final ResultLine summary) {
-        final List<String> violations = new ArrayList<>();
-        final Path journal = journals.values().iterator().next();
-        final FinalCheck check = new FinalCheck(violations, summary);
-        check.history(logs.history(journal), clients.history(journal, name -> !name.equals(LogWorkload.SHARED)), true);
-        check.journals(journals, ledgers);
-        check.destroyedJournals(destroyed, journal);
-        violations.addAll(logs.compare(journal, ledgers, summary));
+            final SortedMap<String, Path> journals,
+            final Map<String, JournalHash> destroyed,
+            final ResultLine summary) {
+        final History history = workload.history(journals.get(journals.firstKey()));
+        final List<String> violations = workload.check(history, journals, destroyed, summary);
         summary.with("tlsLogins", tunnel.logins());
         return violations;
     }

@@ -3,12 +3,9 @@ package io.fencegate.verification.proxies;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.core.grant.Partition;
-import io.fencegate.storage.durability.Durability;
-import io.fencegate.verification.checker.Properties;
-import io.fencegate.verification.checker.fact.Findings;
-import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
@@ -17,8 +14,8 @@ import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import io.fencegate.verification.harness.server.SupervisedServer;
-import io.fencegate.verification.harness.workload.Coverage;
-import io.fencegate.verification.harness.workload.Coverage.Case;
+import io.fencegate.verification.harness.workload.Case;
+import io.fencegate.verification.harness.workload.FinalCheck;
 import io.fencegate.verification.harness.workload.RemoteHistory;
 import io.fencegate.verification.harness.workload.RemoteHolder;
 import io.fencegate.verification.history.Event;
@@ -47,20 +44,9 @@ final class ProxiesRun {
     /** Beyond the timeouts of Aeron and of the sessions. */
     private static final long LONG_PAUSE_MS = 16_000;
 
-    private static final List<Property> REQUIRED = List.of(
-            Property.S1,
-            Property.S2,
-            Property.S3,
-            Property.S4,
-            Property.S5,
-            Property.S7,
-            Property.S8,
-            Property.S9,
-            Property.REFUSAL);
-
     private final Clients javaClients = new Clients();
     private final RemoteHistory remote = new RemoteHistory(javaClients.recorder());
-    private final Coverage coverage = new Coverage();
+    private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final List<RemoteHolder> holders = new ArrayList<>();
     private final Terminal terminal;
     private final Product product;
@@ -182,23 +168,16 @@ final class ProxiesRun {
     private void check(final ResultLine summary) {
         // A follower may have been stopped before it applied the last records.
         final List<Event> journal = gateway.nodes().stream()
-                .map(node -> HistoryRecorder.history(List.of(), Durability.PROCESS, node.journal(), name -> true)
-                        .events())
+                .map(node -> HistoryRecorder.recordsOf(node.journal(), name -> true))
                 .reduce((one, other) -> one.size() > other.size() ? one : other)
                 .orElseThrow();
         final History history =
-                remote.merge(javaClients.history(null, name -> true).events(), journal);
+                remote.merge(javaClients.events(), journal);
         Evidence.saveHistory(history, product.root().resolve("history.txt"));
-        final Findings findings = Properties.check(history);
-        if (!findings.violations().isEmpty()) {
-            throw Checks.violation(findings.violations().get(0).toString());
-        }
-        CASES.forEach(each -> summary.with(each.toString(), coverage.count(each)));
-        for (final Property property : REQUIRED) {
-            if (findings.checkedCount(property) == 0) {
-                throw Checks.violation("nothing was checked for " + property);
-            }
-            summary.with("checked" + property, findings.checkedCount(property));
+        final FinalCheck check = new FinalCheck(coverage.appendTo(summary, CASES));
+        check.history(history, null);
+        if (!check.violations().isEmpty()) {
+            throw Checks.violation(check.violations().get(0));
         }
     }
 }

@@ -8,7 +8,7 @@ import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.harness.workload.Coverage;
+import io.fencegate.verification.harness.workload.Case;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class ProxiesIT {
                 : ChaosRun.of("chaos", "proxies", "--seed", "1");
 
         assertEquals(0, run.exitCode(), run::toString);
-        for (final Coverage.Case each : ProxiesRun.CASES) {
+        for (final Case each : ProxiesRun.CASES) {
             assertTrue(run.summary().get(each.toString()) > 0, run::toString);
         }
     }

@@ -16,12 +16,14 @@ import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Product;
@@ -40,7 +42,7 @@ public final class ContentCheck {
 
     private final Product product;
     private final String aeronDirectory;
-    private long keptRead;
+    private final Coverage<Count> counts;
 
     /**
      * What a journal holds.
@@ -52,14 +54,10 @@ public final class ContentCheck {
     public record Range(long positionFirst, long positionLast, long reclaims) {}
 
     /** Creates a check whose clients use the given media driver. */
-    public ContentCheck(final Product product, final String aeronDirectory) {
+    public ContentCheck(final Product product, final String aeronDirectory, final Coverage<Count> counts) {
         this.product = product;
+        this.counts = counts;
         this.aeronDirectory = aeronDirectory;
-    }
-
-    /** Returns how many records of kept resources were read from before the start of history. */
-    public long keptRead() {
-        return keptRead;
     }
 
     /**
@@ -119,9 +117,10 @@ public final class ContentCheck {
         if (view.isPresent()) {
             log.checkRead(source, view.get().records(), view.get().offsetNext(), to);
             final long positionFirst = positionFirst(gateway);
-            keptRead += view.get().records().stream()
+            final long kept = view.get().records().stream()
                     .filter(record -> record.stored().position() < positionFirst)
                     .count();
+            counts.add(Count.KEPT_READ, kept);
         }
         return view.isPresent();
     }

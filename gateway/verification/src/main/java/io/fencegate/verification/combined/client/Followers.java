@@ -1,7 +1,9 @@
 package io.fencegate.verification.combined.client;
 
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
@@ -13,12 +15,13 @@ public final class Followers implements AutoCloseable {
     private final List<Follower> followers = new ArrayList<>();
     private final Product product;
     private final PartitionModel model;
+    private final Coverage<Count> counts;
     private Gateway gateway;
-    private long printed;
 
     /** Starts no follower yet. */
-    public Followers(final Product product, final PartitionModel model) {
+    public Followers(final Product product, final PartitionModel model, final Coverage<Count> counts) {
         this.product = product;
+        this.counts = counts;
         this.model = model;
     }
 
@@ -41,7 +44,7 @@ public final class Followers implements AutoCloseable {
             product.await(follower + " to catch up", follower::isCaughtUp);
             if (follower.hasEnded()) {
                 follower.checkExit(positionFirst.getAsLong());
-                printed += follower.checkPrinted();
+                counts.add(Count.FOLLOWED, follower.checkPrinted());
                 followers.set(i, start(follower.resource()));
             } else {
                 follower.checkPrinted();
@@ -49,15 +52,10 @@ public final class Followers implements AutoCloseable {
         }
     }
 
-    /** Returns the number of records that the followers that have ended have printed. */
-    public long printed() {
-        return printed;
-    }
-
     @Override
     public void close() {
         followers.forEach(Follower::close);
-        printed += followers.stream().mapToInt(Follower::checkPrinted).sum();
+        followers.forEach(follower -> counts.add(Count.FOLLOWED, follower.checkPrinted()));
         followers.clear();
     }
 

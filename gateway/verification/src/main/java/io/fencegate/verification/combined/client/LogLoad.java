@@ -4,15 +4,16 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -21,18 +22,13 @@ import java.util.stream.Stream;
  * have to outlive their segments. A {@link ProxyLoad} holds it in turns with the Java client. The quiet ledger and the
  * queue are written only on request. Busy and quiet resources have {@link View}s.
  *
- * <p>The counters and requests are thread-safe; otherwise one thread at a time may call it.
+ * <p>Requests are thread-safe; otherwise one thread at a time may call it.
  */
 public final class LogLoad {
-    private final AtomicLong turns = new AtomicLong();
-    private final AtomicLong quietTurns = new AtomicLong();
-    private final AtomicLong snapshots = new AtomicLong();
-    private final AtomicLong largeBatches = new AtomicLong();
-    private final AtomicLong followed = new AtomicLong();
     private final List<OffsetFollower> followers = new ArrayList<>();
     private final List<View> views = new ArrayList<>();
-    private final View.Counts viewed = new View.Counts(new AtomicLong(), new AtomicLong());
     private final PartitionModel model;
+    private final Coverage<Count> counts;
     private final ProxyLoad remote;
     private final Batches batches;
     private final Random random;
@@ -41,62 +37,27 @@ public final class LogLoad {
     private Standbys ledger;
     private Standbys quietLedger;
 
-    LogLoad(final PartitionModel model, final Random random) {
+    LogLoad(final PartitionModel model, final Coverage<Count> counts, final Random random) {
         this.model = model;
+        this.counts = counts;
         this.random = random;
-        remote = new ProxyLoad(model.archive(), Product.proxyPort(model.index()), random);
+        remote = new ProxyLoad(model.archive(), counts, Product.proxyPort(model.index()), random);
         batches = new Batches(random);
         final List<ResourceModel> resources = model.resources();
         for (final History history :
                 List.of(resources.get(0), resources.get(resources.size() - 1), model.ledger(), model.queue())) {
-            Stream.of(View.Mode.values()).forEach(mode -> views.add(new View(history, mode, viewed)));
+            Stream.of(View.Mode.values()).forEach(mode -> views.add(new View(history, mode, counts)));
         }
     }
 
-    /** Returns the number of records that were acknowledged through the proxy. */
-    public long proxied() {
-        return remote.acknowledged();
-    }
-
-    /** Returns how often the busy resources were held without a failure, each time with a take-over of the ledger. */
-    public long turns() {
-        return turns.get();
-    }
-
-    /** Has the quiet resources written once, and returns what {@link #quietTurns} will then be. */
+    /** Has the quiet resources written once, and returns what {@link Count#QUIET_TURNS} will then be. */
     public long requestQuietTurn() {
         quietTurnsDue = quietTurns() + 1;
         return quietTurnsDue;
     }
 
-    /** Returns how often the quiet resources were held without a failure. */
-    public long quietTurns() {
-        return quietTurns.get();
-    }
-
-    /** Returns the number of complete snapshots. */
-    public long snapshots() {
-        return snapshots.get();
-    }
-
-    /** Returns the number of acknowledged batches that are longer than a message. */
-    public long largeBatches() {
-        return largeBatches.get();
-    }
-
-    /** Returns the number of records that the followers have got. */
-    public long followed() {
-        return followed.get();
-    }
-
-    /** Returns the number of records that the views have got. */
-    public long viewed() {
-        return viewed.records().get();
-    }
-
-    /** Returns how often a view has been refused because its history had changed. */
-    public long historyChanges() {
-        return viewed.historyChanges().get();
+    private long quietTurns() {
+        return counts.count(Count.QUIET_TURNS);
     }
 
     void onRestored() {
@@ -110,7 +71,7 @@ public final class LogLoad {
         connection = next;
         ledger = new Standbys(connection, model.ledger(), random);
         quietLedger = new Standbys(connection, model.quietLedger(), random);
-        model.logs().forEach(log -> followers.add(new OffsetFollower(connection, log, followed)));
+        model.logs().forEach(log -> followers.add(new OffsetFollower(connection, log, counts)));
         views.forEach(view -> view.open(connection));
     }
 
@@ -131,25 +92,25 @@ public final class LogLoad {
         if (quietTurns() < quietTurnsDue) {
             holdQueue();
             quietLedger.lead(this::leadQuietLedger);
-            quietTurns.incrementAndGet();
+            counts.add(Count.QUIET_TURNS);
         }
         ledger.lead(this::leadLedger);
         final boolean isProxyServing = remote.tryTurn(batches.small(), batches.small());
         holdArchive();
         if (isProxyServing) {
-            turns.incrementAndGet();
+            counts.add(Count.TAKE_OVERS);
         }
     }
 
     private void leadLedger(final Standbys.Leader leader) {
         leader.append(batches.small());
-        if (turns() % 4 == 1) {
+        if (counts.count(Count.TAKE_OVERS) % 4 == 1) {
             leader.snapshot();
-            snapshots.incrementAndGet();
+            counts.add(Count.SNAPSHOTS);
         }
-        if (turns() % 6 == 2) {
+        if (counts.count(Count.TAKE_OVERS) % 6 == 2) {
             leader.append(batches.large());
-            largeBatches.incrementAndGet();
+            counts.add(Count.LARGE_BATCHES);
         }
     }
 

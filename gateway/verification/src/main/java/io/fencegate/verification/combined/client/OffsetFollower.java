@@ -5,12 +5,13 @@ import io.fencegate.client.connection.Follower;
 import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Follows a kept resource from offset 0, and compares each record with the model. When a trim overtakes it, it goes on
@@ -19,15 +20,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OffsetFollower implements AutoCloseable {
     private final FencegateConnection connection;
     private final LogModel model;
-    private final AtomicLong delivered;
+    private final Coverage<Count> counts;
     private Follower follower;
     private volatile long offsetNext;
 
-    /** Starts nothing yet. It counts its records in {@code delivered}. */
-    OffsetFollower(final FencegateConnection connection, final LogModel model, final AtomicLong delivered) {
+    /** Starts nothing yet. */
+    OffsetFollower(final FencegateConnection connection, final LogModel model, final Coverage<Count> counts) {
         this.connection = connection;
         this.model = model;
-        this.delivered = delivered;
+        this.counts = counts;
     }
 
     /** Follows unless it does already, and returns whether it has every record that is known to be stored. */
@@ -69,7 +70,7 @@ final class OffsetFollower implements AutoCloseable {
         final StoredRecord stored = new StoredRecord(record.token(), 0, StoredRecord.contentOf(record.payload()));
         model.checkRecord(toString(), new OffsetRecord(record.offset(), stored, false, record.isLastOfBatch()));
         offsetNext = record.offset() + 1;
-        delivered.incrementAndGet();
+        counts.add(Count.FOLLOWED_BY_OFFSET);
     }
 
     @Override

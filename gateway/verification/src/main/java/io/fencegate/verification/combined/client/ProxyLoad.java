@@ -2,14 +2,15 @@ package io.fencegate.verification.combined.client;
 
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Holds a kept resource through the proxy, and records that in the model. One thread at a time may take a turn. */
 final class ProxyLoad {
@@ -21,20 +22,17 @@ final class ProxyLoad {
     private static final Set<String> REFUSED = Set.of("STORAGE_FULL", "STALE_TOKEN", "LEASE_LOST");
     private static final Set<String> UNANSWERED = Set.of("UNREACHABLE", "IN_DOUBT");
 
-    private final AtomicLong acknowledged = new AtomicLong();
     private final LogModel model;
+    private final Coverage<Count> counts;
     private final int port;
     private final Random random;
     private volatile boolean mayReportRestore;
 
-    ProxyLoad(final LogModel model, final int port, final Random random) {
+    ProxyLoad(final LogModel model, final Coverage<Count> counts, final int port, final Random random) {
         this.model = model;
+        this.counts = counts;
         this.port = port;
         this.random = random;
-    }
-
-    long acknowledged() {
-        return acknowledged.get();
     }
 
     /** Allows the proxy to report a restore once. */
@@ -88,7 +86,7 @@ final class ProxyLoad {
         model.addBatch(lock.token(), batch);
         try {
             model.onAcknowledged((Long) proxy.call("FG.APPEND", lock.ticket(), offset, batch) + batch.size() - 1);
-            acknowledged.addAndGet(batch.size());
+            counts.add(Count.PROXIED, batch.size());
         } catch (final RespConnection.ErrorReply failed) {
             if (REFUSED.contains(failed.verdict())) {
                 model.onRefused();

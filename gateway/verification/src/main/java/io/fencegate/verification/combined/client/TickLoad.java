@@ -3,8 +3,10 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.shedlock.FencegateLockProvider;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,14 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
  * Several instances of an application compete for an empty ShedLock job, and now and then one shuts down during or after
  * its run. Runs must not overlap or be closer than the minimum hold time, and no attempt may give up before its timeout.
- * The counters are thread-safe; otherwise one thread at a time may call it.
+ * One thread at a time may call it.
  */
 final class TickLoad {
     private static final int INSTANCES = 3;
@@ -29,28 +30,18 @@ final class TickLoad {
     /** Longer than any wait of the test, which therefore fails if a finished run stays locked. */
     private static final Duration AT_MOST = Duration.ofHours(1);
 
-    private final AtomicLong ticks = new AtomicLong();
-    private final AtomicLong shutdowns = new AtomicLong();
     private final List<FencegateConnection> instances = new ArrayList<>();
+    private final Coverage<Count> counts;
     private final String name;
     private final Random random;
     private String url;
     private long lastToken;
     private long lastRequestedNs;
 
-    TickLoad(final PartitionModel model, final Random random) {
+    TickLoad(final PartitionModel model, final Coverage<Count> counts, final Random random) {
+        this.counts = counts;
         this.random = random;
         name = model.names("tick-").findFirst().orElseThrow();
-    }
-
-    /** Returns how often the job has run. */
-    long ticks() {
-        return ticks.get();
-    }
-
-    /** Returns how often an instance has shut down during or right after its run. */
-    long shutdowns() {
-        return shutdowns.get();
     }
 
     /** Replaces the instances by new ones. The minimum of the last run must outlast that. */
@@ -79,7 +70,7 @@ final class TickLoad {
         if (lock.isEmpty()) {
             return;
         }
-        final boolean shutsDown = ticks() % RUNS_PER_SHUTDOWN == RUNS_PER_SHUTDOWN - 1;
+        final boolean shutsDown = counts.count(Count.TICKS) % RUNS_PER_SHUTDOWN == RUNS_PER_SHUTDOWN - 1;
         final boolean shutsDownFirst = shutsDown && random.nextBoolean();
         try {
             onRun(requestedNs);
@@ -114,19 +105,19 @@ final class TickLoad {
     private void onRun(final long requestedNs) {
         final long token = FencegateLockProvider.token();
         final long distanceMaxNs = System.nanoTime() - lastRequestedNs;
-        if (ticks() > 0 && distanceMaxNs < AT_LEAST.toNanos()) {
+        if (counts.count(Count.TICKS) > 0 && distanceMaxNs < AT_LEAST.toNanos()) {
             throw Checks.violation("two grants were closer than the minimum hold time: resource=" + name + " tokens="
                     + lastToken + "," + token + " distanceMaxMs=" + TimeUnit.NANOSECONDS.toMillis(distanceMaxNs)
                     + " minimumMs=" + AT_LEAST.toMillis());
         }
         lastToken = token;
         lastRequestedNs = requestedNs;
-        ticks.incrementAndGet();
+        counts.add(Count.TICKS);
     }
 
     private void replace(final int instance) {
         instances.set(instance, FencegateConnection.connectInBackground(url)).close();
-        shutdowns.incrementAndGet();
+        counts.add(Count.JOB_SHUTDOWNS);
     }
 
     /** The job runs beyond its minimum, so that nothing but the run itself keeps the lock taken. */

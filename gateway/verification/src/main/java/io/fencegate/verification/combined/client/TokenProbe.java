@@ -8,8 +8,10 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Product;
 import java.time.Duration;
@@ -25,18 +27,18 @@ public final class TokenProbe {
     private final Product product;
     private final ClientConfig config;
     private final Iterator<String> names;
-    private int staleRefused;
+    private final Coverage<Count> counts;
 
     /** Creates a probe whose clients use the given media driver. */
-    public TokenProbe(final Product product, final String aeronDirectory, final PartitionModel model) {
+    public TokenProbe(
+            final Product product,
+            final String aeronDirectory,
+            final PartitionModel model,
+            final Coverage<Count> counts) {
         this.product = product;
+        this.counts = counts;
         config = ClientConfig.of(aeronDirectory).withSequencer(Product.SEQUENCER.sequencerEndpoints());
         names = model.names("probe-").iterator();
-    }
-
-    /** Returns how often a fenced token was refused after a loss. */
-    public int staleRefused() {
-        return staleRefused;
     }
 
     /** Returns a new grant that its successor has fenced. The load must be paused. */
@@ -63,7 +65,7 @@ public final class TokenProbe {
             throw Checks.violation(
                     "a fenced token was accepted: resource=" + stale.resource() + " token=" + stale.token());
         });
-        staleRefused++;
+        counts.add(Count.STALE_REFUSED);
     }
 
     /** Waits until every node has reported a position. From then on, the sequencer detects an earlier state. */

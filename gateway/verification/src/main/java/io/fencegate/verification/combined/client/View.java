@@ -9,11 +9,12 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.Offsets;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.History;
 import io.fencegate.verification.combined.model.OffsetRecord;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
-import java.util.concurrent.atomic.AtomicLong;
+import io.fencegate.verification.harness.Coverage;
 import org.agrona.LangUtil;
 
 /**
@@ -24,7 +25,7 @@ import org.agrona.LangUtil;
 final class View implements AutoCloseable {
     private final History history;
     private final Mode mode;
-    private final Counts counts;
+    private final Coverage<Count> counts;
     private FencegateConnection connection;
     private Follower follower;
     private long offset = Offsets.FIRST;
@@ -42,10 +43,7 @@ final class View implements AutoCloseable {
         POLL_OFFSET
     }
 
-    /** What all views of a partition have done. */
-    record Counts(AtomicLong records, AtomicLong historyChanges) {}
-
-    View(final History history, final Mode mode, final Counts counts) {
+    View(final History history, final Mode mode, final Coverage<Count> counts) {
         this.history = history;
         this.mode = mode;
         this.counts = counts;
@@ -73,7 +71,7 @@ final class View implements AutoCloseable {
             return last == null || history.mayEndWith(last);
         } catch (final HistoryChangedException changed) {
             restart(last == null || history.mayHaveEnded(last) || isRestoreUnseen && isLastTrimmed(), changed);
-            counts.historyChanges.incrementAndGet();
+            counts.add(Count.HISTORY_CHANGES);
         } catch (final HistoryTrimmedException trimmed) {
             restart(last == null || trimmed.firstOffset() > history.offsetAfter(last), trimmed);
         } catch (final GatewayWentBackException restored) {
@@ -124,7 +122,7 @@ final class View implements AutoCloseable {
             throw Checks.violation(this + " has got a record of another history, or after a gap: " + next);
         }
         last = next;
-        counts.records.incrementAndGet();
+        counts.add(Count.VIEWED);
     }
 
     private void restart(final boolean isExplained, final RuntimeException refusal) {

@@ -10,11 +10,13 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.combined.model.Write;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +46,9 @@ public final class WriteLoad implements AutoCloseable {
     private static final int WRITES_PER_LOCK_MAX = 12;
     private static final int PAYLOAD_LENGTH_MAX = 16 << 10;
 
-    private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicLong refusedAsFull = new AtomicLong();
     private final AtomicLong shortLivedLocks = new AtomicLong();
     private final PartitionModel model;
+    private final Coverage<Count> counts;
     private final Random random;
     private final Iterator<String> shortLivedNames;
     private final LogLoad logs;
@@ -62,27 +63,19 @@ public final class WriteLoad implements AutoCloseable {
     private long payloads;
 
     /** Starts the threads. The job's contenders share the media driver in {@code aeronDirectory}. */
-    public WriteLoad(final PartitionModel model, final String aeronDirectory, final Random random) {
+    public WriteLoad(
+            final PartitionModel model, final Coverage<Count> counts, final String aeronDirectory, final Random random) {
         this.aeronDirectory = aeronDirectory;
         this.model = model;
+        this.counts = counts;
         this.random = random;
         shortLivedNames = model.names("job-").iterator();
-        logs = new LogLoad(model, new Random(random.nextLong()));
+        logs = new LogLoad(model, counts, new Random(random.nextLong()));
         writeThread = new LoadThread(
                 "load-" + model.index(), () -> attempt(this::holdOneLock), () -> skipsRests ? REST_SHORT_NS : REST_NS);
         logThread = new LoadThread("logs-" + model.index(), () -> attempt(this::holdLogs), () -> REST_LOGS_NS);
-        job = new TickLoad(model, new Random(random.nextLong()));
+        job = new TickLoad(model, counts, new Random(random.nextLong()));
         tickThread = new LoadThread("ticks-" + model.index(), () -> attempt(job::tryTick), () -> REST_NS);
-    }
-
-    /** Returns how often the job with a minimum hold time has run. */
-    public long ticks() {
-        return job.ticks();
-    }
-
-    /** Returns how often the job's application has shut down during or right after a run. */
-    public long jobShutdowns() {
-        return job.shutdowns();
     }
 
     /** Returns the load on the kept resources. */
@@ -127,19 +120,9 @@ public final class WriteLoad implements AutoCloseable {
         skipsRests = isOn;
     }
 
-    /** Returns the number of acknowledged writes and deletions. */
-    public long acknowledged() {
-        return acknowledged.get();
-    }
-
     /** Returns the number of names that were locked once, and never written. */
     public long shortLivedLocks() {
         return shortLivedLocks.get();
-    }
-
-    /** Returns how often the gateway has reported a full disk. */
-    public long refusedAsFull() {
-        return refusedAsFull.get();
     }
 
     /** Throws a VIOLATION if the library has thrown what no injected fault explains. */
@@ -269,7 +252,7 @@ public final class WriteLoad implements AutoCloseable {
         }
         write.onOffset(receipt.offset());
         write.onAcknowledged(receipt.position());
-        acknowledged.incrementAndGet();
+        counts.add(Count.ACKNOWLEDGED);
     }
 
     private void requireExpected(final RuntimeException failed) {
@@ -278,7 +261,7 @@ public final class WriteLoad implements AutoCloseable {
                 && failed.getCause() instanceof RuntimeException cause) {
             requireExpected(cause);
         } else if (failed instanceof RefusedException refused && refused.verdict() == Verdict.STORAGE_FULL) {
-            refusedAsFull.incrementAndGet();
+            counts.add(Count.REFUSED_AS_FULL);
         } else if (failed instanceof GatewayWentBackException && isRestoreUnreported) {
             isRestoreUnreported = false;
         } else if (!(failed instanceof NotReachableException

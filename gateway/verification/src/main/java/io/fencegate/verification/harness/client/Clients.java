@@ -97,6 +97,11 @@ public final class Clients {
         return HistoryRecorder.history(events, Durability.DISK, journal, resources);
     }
 
+    /** Returns the calls so far, in order. */
+    public List<Event> events() {
+        return history(null, name -> true).events();
+    }
+
     /** Returns the tracker of acknowledgements. */
     public Progress progress() {
         return progress;

@@ -11,6 +11,7 @@ import io.fencegate.verification.history.Transport;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -54,6 +55,11 @@ public final class HistoryRecorder {
             JournalEvents.add(history, journal, "gateway", endNs, resources);
         }
         return history;
+    }
+
+    /** Returns the records of some resources in a journal, as events. */
+    public static List<Event> recordsOf(final Path journal, final Predicate<String> resources) {
+        return history(List.of(), Durability.PROCESS, journal, resources).events();
     }
 
     /** Begins an event that happened at a time of {@link System#nanoTime()}. */

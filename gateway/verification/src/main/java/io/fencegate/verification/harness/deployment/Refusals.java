@@ -14,19 +14,15 @@ public final class Refusals {
             Pattern.compile(": (fencegate init .*?|mv .*?)(?: exit=\\d)? *$", Pattern.MULTILINE);
 
     private final Product product;
-    private int count;
+    private final Runnable onRefusal;
 
     /** The command that a refusal names for one of a gateway's directories. */
     public record Advice(Gateway gateway, List<String> command) {}
 
-    /** Creates the operator of a product. */
-    public Refusals(final Product product) {
+    /** Creates an operator, which reports each refusal that names a command. */
+    public Refusals(final Product product, final Runnable onRefusal) {
         this.product = product;
-    }
-
-    /** Returns the number of refusals so far. */
-    public int count() {
-        return count;
+        this.onRefusal = onRefusal;
     }
 
     /** Runs {@code init}, which must refuse a node's directory. */
@@ -84,7 +80,7 @@ public final class Refusals {
     private Advice require(final Gateway gateway, final String refusal) {
         final String command =
                 find(refusal).orElseThrow(() -> Checks.violation("a refusal names no command: " + refusal));
-        count++;
+        onRefusal.run();
         return new Advice(gateway, List.of(command.split(" ")));
     }
 

@@ -1,7 +1,5 @@
 package io.fencegate.verification.harness.workload;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.FencedException;
@@ -17,7 +15,6 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.client.RecordedClient;
-import io.fencegate.verification.harness.workload.Coverage.Case;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
 import java.io.DataInputStream;

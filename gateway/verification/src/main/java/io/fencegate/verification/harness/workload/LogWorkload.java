@@ -1,12 +1,13 @@
 package io.fencegate.verification.harness.workload;
 
 import io.fencegate.client.ClientConfig;
-import io.fencegate.storage.durability.Durability;
+import io.fencegate.journal.JournalHash;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
 import io.fencegate.verification.harness.load.WriteLedger;
-import io.fencegate.verification.harness.workload.Coverage.Case;
+import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.history.History;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,20 +17,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The clients of {@code chaos network} that use logs, short-lived names and the proxy. One thread controls it, and its
- * clients' threads report to it.
+ * The clients of a replicated deployment, in {@code chaos network} and {@code chaos chart}: writers and a reader, and
+ * clients that use logs, short-lived names and the proxy. One thread controls it, and its clients' threads report to it.
  */
 public final class LogWorkload {
     /** The gateway's {@code fences.capacity}, at which short-lived names cause reclaims within seconds. */
     public static final int FENCES = 24;
     /** The resource of the remote holders. */
-    public static final String SHARED = "shared";
+    private static final String SHARED = "shared";
     /** The resources that have holders without a {@code WriteLedger}. */
-    public static final Set<String> LOGS = Set.of(SHARED, LedgerHolder.RESOURCE);
+    private static final Set<String> LOGS = Set.of(SHARED, LedgerHolder.RESOURCE);
 
     /** There is only one proxy to fail over to. */
     private static final Set<Case> REQUIRED = EnumSet.complementOf(EnumSet.of(Case.FAILOVER));
@@ -37,23 +40,30 @@ public final class LogWorkload {
     private static final List<Case> PROGRESS = List.of(Case.APPEND, Case.LEDGER_BATCH, Case.DELETION);
     private static final long REST_MS = 20;
 
-    private final Coverage coverage = new Coverage();
+    private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final Map<Long, Long> statesByToken = new ConcurrentHashMap<>();
     private final Map<Case, Long> marked = new EnumMap<>(Case.class);
     private final Trims ledgerTrims = new Trims();
-    private final Clients clients;
-    private final RemoteHistory history;
+    private final Clients clients = new Clients();
+    private final RemoteHistory history = new RemoteHistory(clients.recorder());
+    private final Supervisor supervisor;
+    private List<WriteLedger> ledgers = List.of();
     private Trims sharedTrims;
 
-    /** Creates a stopped workload, whose threads will belong to the clients. */
-    public LogWorkload(final Clients clients) {
-        this.clients = clients;
-        history = new RemoteHistory(clients.recorder());
+    /** Creates a stopped workload. From now on, a client's failure ends the supervisor's waits. */
+    public LogWorkload(final Supervisor supervisor) {
+        this.supervisor = supervisor;
+        supervisor.whileWaiting(clients::check);
         mark();
     }
 
-    /** Starts the threads. The proxy listens on loopback. */
-    public void start(final ClientConfig config, final int proxyPort, final Random random) {
+    /** Returns all client threads. Their own {@code start} starts the writers and the reader. */
+    public Clients clients() {
+        return clients;
+    }
+
+    /** Starts the clients that need offsets or the proxy, which listens on loopback. */
+    public void startLogClients(final ClientConfig config, final int proxyPort, final Random random) {
         final List<RemoteHolder> remote = RemoteHolder.pair(
                 SHARED, history, coverage, random, new RemoteHolder.Route(List.of(proxyPort), REST_MS));
         sharedTrims = remote.get(0).trims();
@@ -78,21 +88,47 @@ public final class LogWorkload {
                 .toList();
     }
 
-    /** Returns the cases that a run must include, and that this one has not yet. */
-    public List<Case> missing() {
-        return coverage.missing(REQUIRED);
+    /** Waits until no kind of client is {@link #stalled}. */
+    public void awaitProgress() {
+        supervisor.awaitEach("the workload", this::stalled);
     }
 
-    /** Returns the calls of all clients, which have stopped, together with the journal's records. */
+    /** Stops the clients, once they have met every case that the checks require. */
+    public void finish() {
+        supervisor.awaitEach("the workload", () -> coverage.missing(REQUIRED));
+        ledgers = clients.stop();
+        clients.check();
+    }
+
+    /** Returns the calls of all clients, which have finished, together with a journal's records. */
     public History history(final Path journal) {
-        return history.merge(
-                clients.history(null, name -> true).events(),
-                HistoryRecorder.history(List.of(), Durability.DISK, journal, name -> true)
-                        .events());
+        return history.merge(clients.events(), HistoryRecorder.recordsOf(journal, name -> true));
+    }
+
+    /**
+     * Checks a finished run, adds the counts to a summary, and returns the violations.
+     *
+     * @param calls the {@link #history(Path)} with the first journal
+     * @param journals those of the stopped members, by name
+     * @param destroyed the digests of the journals that faults have destroyed
+     */
+    public List<String> check(
+            final History calls,
+            final SortedMap<String, Path> journals,
+            final Map<String, JournalHash> destroyed,
+            final ResultLine summary) {
+        final Path journal = journals.get(journals.firstKey());
+        final FinalCheck check = new FinalCheck(summary);
+        // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves it out.
+        check.history(calls, clients.history(journal, name -> !name.equals(SHARED)));
+        check.journals(journals, ledgers, LOGS);
+        check.destroyedJournals(destroyed, journal);
+        return Stream.concat(check.violations().stream(), compare(journal, summary).stream())
+                .toList();
     }
 
     /** Compares a journal with what the holders saw, adds the counts to a summary, and returns the violations. */
-    public List<String> compare(final Path journal, final List<WriteLedger> ledgers, final ResultLine summary) {
+    private List<String> compare(final Path journal, final ResultLine summary) {
         final LogComparison comparison = new LogComparison(
                 history.sent(),
                 ledgers.stream().map(ledger -> ledger.grant().token()).collect(Collectors.toSet()));
@@ -100,8 +136,7 @@ public final class LogWorkload {
         comparison.checkTrims(SHARED, sharedTrims);
         comparison.checkTrims(LedgerHolder.RESOURCE, ledgerTrims);
         statesByToken.forEach(comparison::checkTakeOver);
-        REQUIRED.forEach(each -> summary.with(each.toString(), coverage.count(each)));
-        summary.with("reclaims", comparison.reclaims());
+        coverage.appendTo(summary, REQUIRED).with("reclaims", comparison.reclaims());
         final List<String> violations = new ArrayList<>(comparison.violations());
         if (comparison.reclaims() == 0) {
             violations.add("no fence was reclaimed");
@@ -114,7 +149,7 @@ public final class LogWorkload {
         coverage.add(Case.LEDGER_TAKE_OVER);
     }
 
-    Coverage coverage() {
+    Coverage<Case> coverage() {
         return coverage;
     }
 

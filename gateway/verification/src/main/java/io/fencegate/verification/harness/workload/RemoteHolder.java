@@ -1,13 +1,11 @@
 package io.fencegate.verification.harness.workload;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.client.Clients;
-import io.fencegate.verification.harness.workload.Coverage.Case;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
 import java.io.IOException;
@@ -36,7 +34,7 @@ public final class RemoteHolder {
 
     private final RemoteHistory.Client client;
     private final RemoteHistory history;
-    private final Coverage coverage;
+    private final Coverage<Case> coverage;
     private final Random random;
     private final List<Integer> ports;
     private final long restNs;
@@ -61,7 +59,7 @@ public final class RemoteHolder {
     private RemoteHolder(
             final RemoteHistory.Client client,
             final RemoteHistory history,
-            final Coverage coverage,
+            final Coverage<Case> coverage,
             final Random random,
             final Route route,
             final Trims trims) {
@@ -80,7 +78,7 @@ public final class RemoteHolder {
     public static List<RemoteHolder> pair(
             final String resource,
             final RemoteHistory history,
-            final Coverage coverage,
+            final Coverage<Case> coverage,
             final Random random,
             final Route route) {
         final Trims trims = new Trims();

@@ -1,10 +1,10 @@
 package io.fencegate.verification.harness.workload;
 
 import io.fencegate.core.grant.Grant;
+import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.client.RecordedClient;
 import io.fencegate.verification.harness.load.Payload;
 import io.fencegate.verification.harness.load.WriteLedger;
-import io.fencegate.verification.harness.workload.Coverage.Case;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -23,9 +23,9 @@ final class ShortLivedNames {
     private final Grant[] beforeLast = new Grant[NAMES];
     private final Payload payload = new Payload(0);
     private final RecordedClient client;
-    private final Coverage coverage;
+    private final Coverage<Case> coverage;
 
-    ShortLivedNames(final RecordedClient client, final Coverage coverage) {
+    ShortLivedNames(final RecordedClient client, final Coverage<Case> coverage) {
         this.client = client;
         this.coverage = coverage;
     }

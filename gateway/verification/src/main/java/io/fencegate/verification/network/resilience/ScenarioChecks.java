@@ -2,7 +2,6 @@ package io.fencegate.verification.network.resilience;
 
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
-import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
@@ -99,9 +98,7 @@ final class ScenarioChecks {
     }
 
     private List<Event> writesIn(final Path journal) {
-        return HistoryRecorder.history(List.of(), Durability.PROCESS, journal, scenario.orders()::equals)
-                .events()
-                .stream()
+        return HistoryRecorder.recordsOf(journal, scenario.orders()::equals).stream()
                 .filter(event -> event.kind() == EventKind.JOURNALED_WRITE)
                 .toList();
     }
