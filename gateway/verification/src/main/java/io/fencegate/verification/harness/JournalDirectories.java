@@ -19,13 +19,7 @@ public final class JournalDirectories implements AutoCloseable {
         this.directory = directory;
     }
 
-    /**
-     * Makes a folder for journals.
-     *
-     * @param parent where it is made; null: the folder for temporary files
-     * @param prefix of its name
-     * @return the ground
-     */
+    /** Creates a temporary directory in a parent, or in the system's default if that is null. */
     public static JournalDirectories open(final Path parent, final String prefix) {
         try {
             return new JournalDirectories(
@@ -38,14 +32,14 @@ public final class JournalDirectories implements AutoCloseable {
         }
     }
 
-    /** Removes the last journal. @return where the next one is to lie; there is nothing yet */
+    /** Deletes the last journal, and returns the path for the next one, which does not exist yet. */
     public Path next() {
         IoUtil.delete(journal().toFile(), true);
         journals++;
         return journal();
     }
 
-    /** The last journal stays, whatever happens. @return where it is */
+    /** Keeps the last journal after {@link #close}, and returns its path. */
     public Path keep() {
         isKept = true;
         return journal();

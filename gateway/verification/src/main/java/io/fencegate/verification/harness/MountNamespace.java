@@ -35,7 +35,7 @@ public final class MountNamespace {
 
     private MountNamespace() {}
 
-    /** Why nothing can be mounted here. @return null if it can */
+    /** Returns why nothing can be mounted here, or null if it can. */
     public static String obstacle() {
         for (final Path device : DEVICES) {
             if (!Files.isWritable(device)) {
@@ -48,12 +48,9 @@ public final class MountNamespace {
     }
 
     /**
-     * Runs a command again, with {@code --inside}.
+     * Runs a parsed command again, with {@code --inside}, and returns its exit code.
      *
-     * @param terminal that it talks to
-     * @param spec of the command, which was parsed
-     * @return its exit code
-     * @throws CommandException NOT_REACHABLE where nothing can be mounted
+     * @throws CommandException NOT_REACHABLE if nothing can be mounted
      */
     public static int run(final Terminal terminal, final CommandSpec spec) {
         final String obstacle = obstacle();
@@ -64,13 +61,7 @@ public final class MountNamespace {
         return run(terminal, spec, List.of(), List.of());
     }
 
-    /**
-     * Runs a command again, with {@code --inside}, in private network and PID namespaces too.
-     *
-     * @param terminal receives its output
-     * @param spec the parsed command
-     * @return its exit code
-     */
+    /** Like {@link #run(Terminal, CommandSpec)}, in private network and PID namespaces too. */
     public static int runIsolated(final Terminal terminal, final CommandSpec spec) {
         return run(terminal, spec, ISOLATED, ISOLATED_JVM_FLAGS);
     }
@@ -133,7 +124,7 @@ public final class MountNamespace {
         }
     }
 
-    /** Ends this process when the one that runs it is gone. */
+    /** Ends this process when its parent is gone. */
     public static void endWithParent() {
         final Thread watcher = new Thread(
                 () -> {
@@ -145,12 +136,7 @@ public final class MountNamespace {
         watcher.start();
     }
 
-    /**
-     * Copies a folder to where it stays when the namespace is gone.
-     *
-     * @param folder of it
-     * @return the copy
-     */
+    /** Copies a directory to a place that outlives the namespace, and returns the copy. */
     public static Path rescue(final Path folder) {
         try {
             final Path copy = Files.createTempDirectory("fencegate-broken-");

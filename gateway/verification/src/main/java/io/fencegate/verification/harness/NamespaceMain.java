@@ -14,11 +14,7 @@ import picocli.CommandLine.Command;
 final class NamespaceMain extends RootCommand {
     private NamespaceMain() {}
 
-    /**
-     * Runs a command and ends the process with its exit code.
-     *
-     * @param args class of the command, and its own arguments
-     */
+    /** Runs a command and exits with its code. The arguments are its class and its own arguments. */
     public static void main(final String[] args) {
         final Terminal terminal = Terminal.ofProcess();
         System.exit(run(

@@ -9,13 +9,13 @@ public final class ResultLine {
     private final JsonObject object = new JsonObject();
     private final StringBuilder text = new StringBuilder();
 
-    /** Adds a word. @param name of it @param value of it @return this */
+    /** Adds a text. */
     public ResultLine with(final String name, final String value) {
         object.put(name, value);
         return add(name, value);
     }
 
-    /** Adds a count. @param name of it @param value of it @return this */
+    /** Adds a count. */
     public ResultLine with(final String name, final long value) {
         object.put(name, value);
         return add(name, Long.toString(value));
@@ -26,7 +26,7 @@ public final class ResultLine {
         return this;
     }
 
-    /** The line. @param json whether a program reads it @return without a line feed */
+    /** Returns the line without a line feed. */
     public String line(final boolean json) {
         return json ? object.toString() : text.toString();
     }

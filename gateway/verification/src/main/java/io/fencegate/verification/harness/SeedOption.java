@@ -13,7 +13,7 @@ public final class SeedOption {
             description = "Random seed, to repeat a run's choices; default: random.")
     private Long seed;
 
-    /** The number that was named, or one by lot. @return another one at each call where none was named */
+    /** Returns the given seed, or else a new random one at each call. */
     public long draw() {
         return seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
     }

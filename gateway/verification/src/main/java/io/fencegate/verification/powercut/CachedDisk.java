@@ -11,13 +11,11 @@ import java.util.Random;
 import org.agrona.CloseHelper;
 
 /**
- * A disk as it is built: it takes writes into a cache that does not survive a power cut, and brings them to the platter
- * when it is told to flush. What was not flushed may be there, sector by sector, or not.
- *
- * <p>One thread.
+ * A disk with a volatile write cache. A flush makes the cached writes durable, and a power cut keeps random sectors of
+ * them. Not thread-safe.
  */
 final class CachedDisk implements AutoCloseable {
-    /** What a disk writes wholly or not at all, in bytes. */
+    /** The unit of an atomic write. */
     static final int SECTOR_LENGTH = 512;
 
     private final long length;
@@ -28,12 +26,7 @@ final class CachedDisk implements AutoCloseable {
     /** A write that is not flushed. */
     private record Write(long offset, byte[] bytes) {}
 
-    /**
-     * An empty disk.
-     *
-     * @param directory for what it holds: better in memory
-     * @param length of the disk, in bytes
-     */
+    /** Creates an empty disk of a length in bytes, whose contents are kept in a directory. */
     CachedDisk(final Path directory, final long length) throws IOException {
         this.length = length;
         now = make(directory.resolve("now"), length);
@@ -64,7 +57,7 @@ final class CachedDisk implements AutoCloseable {
         cache.add(new Write(offset, bytes));
     }
 
-    /** Brings everything to the platter. */
+    /** Makes all cached writes durable. */
     void flush() throws IOException {
         for (final Write write : cache) {
             put(platter, ByteBuffer.wrap(write.bytes()), write.offset());
@@ -72,13 +65,9 @@ final class CachedDisk implements AutoCloseable {
         cache.clear();
     }
 
-    /**
-     * Cuts the power: of the cache only what chance saves comes to the platter, sector by sector.
-     *
-     * @param chance that decides for each sector
-     */
+    /** Cuts the power. Each cached sector is stored or lost at random. */
     void cut(final Random chance) throws IOException {
-        // None, all or any part of it: an instant at which half of everything is there is not the only one.
+        // The share varies, so that some cuts keep nothing and others almost everything.
         final double share = chance.nextInt(3) / 2.0 * chance.nextDouble();
         for (final Write write : cache) {
             for (int at = 0; at < write.bytes().length; at += SECTOR_LENGTH) {

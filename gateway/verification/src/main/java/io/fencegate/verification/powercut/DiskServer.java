@@ -13,20 +13,20 @@ import java.util.HexFormat;
 import java.util.Random;
 
 /**
- * Shows a {@link CachedDisk} to the kernel as a file, on which a loop device and a file system can stand. Speaks the
+ * Shows a {@link CachedDisk} to the kernel as a file, which can back a loop device. Speaks the
  * kernel's FUSE protocol on standard input, which is {@code /dev/fuse}:
  *
  * <pre>
  *   request   length | opcode | unique (8) | node (8) | uid | gid | pid | - | arguments
- *   answer    length | -errno | unique (8) | results
+ *   response  length | -errno | unique (8) | results
  *
  *   /disk     the disk; fsync flushes it; without power every access fails
- *   /power    who writes a number here cuts the power, and the number draws what is saved; "on" brings it back; after
+ *   /power    writing a number cuts the power, with that seed for what is stored; "on" brings it back; after
  *             "worn" the disk has power, and no flush succeeds; after "refuse HEX", a write that contains those
  *             bytes fails
  * </pre>
  *
- * <p>The main thread; ends when the file system is unmounted.
+ * <p>It runs on the main thread, and ends when the file system is unmounted.
  */
 final class DiskServer {
     /** Brings the power back. */
@@ -73,11 +73,11 @@ final class DiskServer {
     /**
      * Serves until the file system is unmounted.
      *
-     * @param args folder for what the disk holds, and its length in bytes
-     * @throws IOException if the disk cannot be kept
+     * @param args the directory for the disk's contents, and its length in bytes
+     * @throws IOException if the contents cannot be stored
      */
     public static void main(final String[] args) throws IOException {
-        // Who cut the power is gone: so are the file systems that stand on this disk.
+        // Without the test, no file system on this disk is in use.
         ProcessHandle.current()
                 .parent()
                 .ifPresent(parent ->
@@ -120,7 +120,7 @@ final class DiskServer {
         return true;
     }
 
-    /** Puts the results behind the answer's header. @return errno; 0: done; -1: the kernel waits for no answer */
+    /** Appends the results to the response's header, and returns an errno, 0 for success, or -1 for no response. */
     private int answer(final Opcode opcode, final long node) throws IOException {
         switch (opcode) {
             case INIT -> greet();

@@ -1,6 +1,6 @@
 package io.fencegate.verification.powercut;
 
-/** What the kernel asks of a file system in user space, as far as a disk needs it. */
+/** The FUSE requests that a disk needs. */
 enum Opcode {
     LOOKUP(1),
     FORGET(2),
@@ -18,7 +18,7 @@ enum Opcode {
     RELEASEDIR(29),
     INTERRUPT(36),
     BATCH_FORGET(42),
-    /** Whatever else there is: the kernel does without. */
+    /** Any other request, which is reported as not implemented. */
     OTHER(0);
 
     private final int code;

@@ -13,13 +13,13 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A disk with an ext4 file system on it, whose plug can be pulled. Needs a process that may mount.
+ * A disk with an ext4 file system on it, whose power can be cut. Needs the right to mount.
  *
  * <pre>
  *   gateway ── ext4 ── loop device ── FUSE ── {@link DiskServer}, a process of its own
  * </pre>
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class PluggedDisk implements AutoCloseable {
     private static final long LENGTH = 1L << 30;
@@ -28,7 +28,7 @@ final class PluggedDisk implements AutoCloseable {
     private final Path files;
     private final Process process;
 
-    /** Switches it on, and makes an empty file system. @param directory where it is mounted, which is empty */
+    /** Switches it on, and mounts an empty file system below an empty directory. */
     PluggedDisk(final Path directory) {
         server = directory.resolve("server");
         files = directory.resolve("files");
@@ -67,20 +67,17 @@ final class PluggedDisk implements AutoCloseable {
                 .start();
     }
 
-    /** Where the file system is mounted. @return a folder */
+    /** Returns the mount point. */
     Path files() {
         return files;
     }
 
-    /**
-     * Pulls the plug: from this instant on nothing comes to the disk. What its cache had not brought to the platter is
-     * there or not, as the seed draws it.
-     */
+    /** Cuts the power. The seed determines which of the cached sectors are stored. */
     void pull(final long seed) {
         order(Long.toString(seed));
     }
 
-    /** From this instant on the disk answers every flush with an I/O error. */
+    /** Fails every flush from now on with an I/O error. */
     void wear() {
         order(DiskServer.WORN);
     }
@@ -95,7 +92,7 @@ final class PluggedDisk implements AutoCloseable {
         order(DiskServer.ON);
     }
 
-    /** The machine starts again, once nobody uses the file system any more: ext4 recovers by its own journal. */
+    /** Restores the power once nobody uses the file system, and mounts it again. ext4 then replays its journal. */
     void plugIn() {
         Await.system(() -> Shell.tryRun("umount", files.toString()), "the file system to unmount");
         order(DiskServer.ON);

@@ -19,7 +19,7 @@ import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code chaos powercut}: what a gateway has kept when the plug was pulled. */
+/** {@code chaos powercut}: what a gateway keeps through a power cut. */
 @Command(
         name = "powercut",
         description = {

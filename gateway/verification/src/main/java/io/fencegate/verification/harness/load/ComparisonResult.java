@@ -3,16 +3,16 @@ package io.fencegate.verification.harness.load;
 import io.fencegate.verification.harness.ResultLine;
 
 /**
- * What a journal holds of what its gateway had said. Immutable.
+ * How a journal compares with its gateway's responses.
  *
- * @param records of the journal
- * @param acknowledged writes of which an answer said that they are kept
- * @param lost of these, those that the journal does not hold
- * @param repeated writes that stand there a second time
- * @param altered writes that stand there otherwise than they were sent or told, or were told refused
- * @param inDoubt writes of which nobody was told what became of them
- * @param fencesLost fences that were told of, and that the journal does not know
- * @param first the first thing that is wrong, in words; null where nothing is
+ * @param records the journal's records
+ * @param acknowledged the acknowledged writes
+ * @param lost those of them that the journal lacks
+ * @param repeated the writes that are stored twice
+ * @param altered the writes that are stored although they were refused, or not as they were sent or acknowledged
+ * @param inDoubt the writes without an outcome
+ * @param fencesLost the acknowledged fences that the journal lacks
+ * @param first the first violation, or null
  */
 public record ComparisonResult(
         long records,
@@ -26,7 +26,7 @@ public record ComparisonResult(
     /** Nothing was written yet. */
     public static final ComparisonResult NOTHING = new ComparisonResult(0, 0, 0, 0, 0, 0, 0, null);
 
-    /** Both together. @param other of another journal @return the sum */
+    /** Returns the sum with another journal's result. */
     public ComparisonResult plus(final ComparisonResult other) {
         return new ComparisonResult(
                 records + other.records,
@@ -39,7 +39,7 @@ public record ComparisonResult(
                 first == null ? other.first : first);
     }
 
-    /** Something else is wrong than the journal tells. @param words what it is @return this, and not kept */
+    /** Returns this result with a violation that was found elsewhere. */
     public ComparisonResult broken(final String words) {
         return plus(new ComparisonResult(0, 0, 0, 0, 0, 0, 0, words));
     }
@@ -55,7 +55,7 @@ public record ComparisonResult(
                 .with("fencesLost", fencesLost);
     }
 
-    /** Whether everything is there that had to survive. @return false if anything at all is wrong */
+    /** Returns whether there is no violation. */
     public boolean isKept() {
         return first == null;
     }

@@ -3,13 +3,13 @@ package io.fencegate.verification.harness.load;
 import java.util.Random;
 
 /**
- * When a gateway is ended, as a seed draws it: some time into its start, or behind some acknowledged writes. Immutable.
+ * When a gateway crashes: during its start, or after some acknowledged writes.
  *
- * @param duringStart whether it is ended before it serves, if it is not faster
- * @param share of the time that a start takes, 0 to 1; where it is ended during its start
- * @param writes to be acknowledged before, and then
- * @param delayNs to wait, in nanoseconds
- * @param takeOvers resources that are taken over on the way, each after as many acknowledged writes as the last one
+ * @param duringStart whether it crashes before it serves, unless it starts faster than expected
+ * @param share how far into its start it then crashes, from 0 to 1
+ * @param writes the number of writes that are acknowledged before it crashes otherwise
+ * @param delayNs the time from the last of those to the crash
+ * @param takeOvers the number of take-overs, which are spread evenly over the writes
  */
 record CrashPoint(boolean duringStart, double share, long writes, long delayNs, int takeOvers) {
     private static final int WRITES_DOUBLINGS = 15;
@@ -17,7 +17,7 @@ record CrashPoint(boolean duringStart, double share, long writes, long delayNs, 
     private static final int START_EVERY = 4;
     private static final int TAKE_OVERS_MAX = 3;
 
-    /** Draws the next one. @param chance of the seed @return an instant */
+    /** Draws a crash point. */
     static CrashPoint next(final Random chance) {
         final boolean duringStart = chance.nextInt(START_EVERY) == 0;
         final double share = chance.nextDouble();

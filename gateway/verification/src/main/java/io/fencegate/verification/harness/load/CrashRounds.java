@@ -22,26 +22,14 @@ public final class CrashRounds {
     private long pendingMost;
     private int endedInStart;
 
-    /**
-     * Nothing is begun yet.
-     *
-     * @param host of the gateways
-     * @param end what ends a gateway
-     * @param seed that draws the instants
-     */
+    /** Starts nothing yet. The action crashes the current gateway, and the seed determines when. */
     public CrashRounds(final GatewayHost host, final Runnable end, final long seed) {
         this.end = end;
         this.host = host;
         chance = new Random(seed);
     }
 
-    /**
-     * Ends gateways on one journal in a way that acknowledged writes survive, and lets a last one settle everything.
-     *
-     * @param directory of the journal, which is made
-     * @param rounds how many are ended
-     * @return what the journal holds of what was told
-     */
+    /** Crashes gateways on one new journal, and requires every acknowledged write to survive. */
     public ComparisonResult survive(final Path directory, final int rounds) {
         try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
             for (int round = 0; round < rounds; round++) {
@@ -56,30 +44,24 @@ public final class CrashRounds {
         }
     }
 
-    /** Most writes that were under way when a gateway was ended. @return count */
+    /** Returns the most writes that were in flight at a crash. */
     public long pendingMost() {
         return pendingMost;
     }
 
-    /** Gateways that were ended before they served. @return count */
+    /** Returns how many gateways crashed before they served. */
     public int endedInStart() {
         return endedInStart;
     }
 
-    /**
-     * Ends a gateway in a way that its acknowledged writes need not survive, behind others that were killed.
-     *
-     * @param directory of the journal, which is made
-     * @param kills how many are killed before
-     * @return what the journal holds of what was told; writes that are lost break nothing
-     */
+    /** Kills some gateways on a new journal, and then crashes one in a way that may lose acknowledged writes. */
     public ComparisonResult forget(final Path directory, final int kills) {
         try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
             for (int round = 0; round < kills; round++) {
                 round(directory, workload, CrashPoint.next(chance), host::kill);
             }
             round(directory, workload, CrashPoint.next(chance), end);
-            // Nobody hears another word: what the holders know is what they knew at that instant.
+            // The holders are not polled again, so they know only what they knew at the crash.
             host.begin(directory);
             Await.working(() -> 0, host::isReady, "the gateway to be ready");
             host.end();

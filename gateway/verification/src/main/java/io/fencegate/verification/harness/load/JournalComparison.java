@@ -44,13 +44,9 @@ public final class JournalComparison {
     }
 
     /**
-     * Reads a whole journal.
+     * Compares the journal of a stopped or idle gateway with the workload that wrote it.
      *
-     * @param journal its folder; its gateway has ended, or stands still
-     * @param workload that wrote it
-     * @param writesSurvive whether what befell the gateway is something that acknowledged writes survive; else they are
-     *     counted as lost, and it is no violation
-     * @return what it holds of what was told
+     * @param writesSurvive whether acknowledged writes must survive the fault; otherwise a lost one is only counted
      */
     public static ComparisonResult of(final Path journal, final Workload workload, final boolean writesSurvive) {
         return new JournalComparison(workload.ledgers(), writesSurvive, Set.of()).read(journal);
@@ -95,7 +91,7 @@ public final class JournalComparison {
             case WRITE_ACCEPTED -> onWrite(record);
             case GENERATION_STARTED -> floor = record.token();
             default -> {
-                // Nobody was promised anything about the others.
+                // No writer depends on the others.
             }
         }
     }
@@ -152,7 +148,7 @@ public final class JournalComparison {
         return null;
     }
 
-    /** What stands behind the last sequence that the journal has of a token. */
+    /** Counts the acknowledged writes after the last sequence that the journal has of a token. */
     private void seekLost(final WriteLedger ledger, final long sequenceLast) {
         for (long sequence = sequenceLast + 1; sequence <= ledger.sequences(); sequence++) {
             if (ledger.word(sequence) >= 0) {

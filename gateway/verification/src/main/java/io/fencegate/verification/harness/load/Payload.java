@@ -22,7 +22,7 @@ public final class Payload {
         buffer = new UnsafeBuffer(new byte[HEAD_LENGTH + LENGTH_LONG + padding]);
     }
 
-    /** Makes the payload of a number. @param token of its writer @param number from 1 @return its length in bytes */
+    /** Generates the payload with a number from 1, and returns its length. */
     int fill(final long token, final long number) {
         final int length = lengthOf(token, number) + padding;
         buffer.putLong(0, number);
@@ -39,18 +39,12 @@ public final class Payload {
         return length;
     }
 
-    /** The payload that was made last. @return valid until the next one is made */
+    /** Returns the last payload, which the next one overwrites. */
     DirectBuffer buffer() {
         return buffer;
     }
 
-    /**
-     * The number of a payload that was found.
-     *
-     * @param found bytes of any kind
-     * @param token under which they were found
-     * @return from 1; 0 if this is no payload that was ever made for this token
-     */
+    /** Returns the number of a stored payload, or 0 if it is none of those generated for its token. */
     long numberOf(final DirectBuffer found, final long token) {
         if (found.capacity() < HEAD_LENGTH || found.getLong(Long.BYTES) != token) {
             return 0;

@@ -37,14 +37,7 @@ public final class Workload implements AutoCloseable {
     private final Sealer sealer;
     private long serial;
 
-    /**
-     * Connects the holders; they open the resources when a gateway serves.
-     *
-     * @param aeronDirectory of the media driver
-     * @param key of the seals
-     * @param resources how many
-     * @param window writes that may be under way on each of them
-     */
+    /** Connects the holders, which open the resources when a gateway serves. Each has a window of writes in flight. */
     public Workload(final String aeronDirectory, final SealKey key, final int resources, final int window) {
         sealer = Sealer.of(key);
         turns = new int[resources];
@@ -61,11 +54,7 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /**
-     * The other holder is granted a resource, and opens it; the one before is not told, and writes on.
-     *
-     * @param resource its number
-     */
+    /** Grants a resource to the other holder, which opens it. The previous one does not know, and writes on. */
     public void takeOver(final int resource) {
         final FencegateClient holder = holders.get(turns[resource]++ % HOLDERS);
         serial++;
@@ -81,7 +70,7 @@ public final class Workload implements AutoCloseable {
         return "promise/" + resource;
     }
 
-    /** Offers what there is room for, and hears what there is to be told. @return work done */
+    /** Receives outcomes, offers what there is room for, and returns the work done. */
     public int write() {
         int work = hear();
         for (final WriteLedger ledger : ledgers) {
@@ -90,7 +79,7 @@ public final class Workload implements AutoCloseable {
         return work;
     }
 
-    /** Hears what there is to be told, and offers nothing. @return work done */
+    /** Receives outcomes, and returns the work done. */
     public int hear() {
         int work = 0;
         for (final FencegateClient holder : holders) {
@@ -102,7 +91,7 @@ public final class Workload implements AutoCloseable {
         return work;
     }
 
-    /** Offers nothing more, and hears the last word about every write; then the gateway ends. @param host of it */
+    /** Waits for the outcome of every write, and then stops the gateway. */
     public void settle(final GatewayHost host) {
         Await.working(
                 this::hear,
@@ -111,27 +100,27 @@ public final class Workload implements AutoCloseable {
         host.end();
     }
 
-    /** Whether every resource is open for whom it was granted last. @return false while an open has no answer */
+    /** Returns whether every open has a response. */
     public boolean isOpen() {
         return ledgers.stream().allMatch(ledger -> ledger.isOpened() || ledger.isOver());
     }
 
-    /** Writes that were refused because there was no space. @return count */
+    /** Returns the number of writes that were refused because the disk was full. */
     public long refusedFull() {
         return ledgers.stream().mapToLong(WriteLedger::refusedFull).sum();
     }
 
-    /** Writes that were acknowledged so far. @return count */
+    /** Returns the number of acknowledged writes. */
     public long acknowledged() {
         return ledgers.stream().mapToLong(WriteLedger::acknowledged).sum();
     }
 
-    /** Writes that are under way now. @return count */
+    /** Returns the number of writes in flight. */
     public long pending() {
         return ledgers.stream().mapToLong(WriteLedger::pending).sum();
     }
 
-    /** What the client library reported that must not happen. @return null if nothing */
+    /** Returns what the client library has reported that must not happen, or null. */
     public String wrong() {
         return ledgers.stream()
                 .map(WriteLedger::wrong)

@@ -19,10 +19,10 @@ import org.agrona.collections.LongArrayList;
  * Writes under one grant, and records the outcome of each write for {@link JournalComparison}. Not thread-safe.
  */
 public final class WriteLedger implements WriteListener {
-    /** The last word of a sequence that was told refused: it must not stand in the journal. */
+    /** The outcome of a refused write, which must not be in the journal. */
     static final long REFUSED = -1;
 
-    /** Of one that is in doubt, or of which nothing was told: it may stand there, once. */
+    /** The outcome of a write that is in doubt or has no response. It may be in the journal once. */
     static final long IN_DOUBT = -2;
 
     /** Stands for the number of a payload where the write is a deletion. */
@@ -58,7 +58,7 @@ public final class WriteLedger implements WriteListener {
         this.writer = writer;
     }
 
-    /** Offers as much as there is room for. @param limit of offers @return how many were taken */
+    /** Offers up to a number of writes, and returns how many were taken. */
     public int offer(final int limit) {
         if (isOver) {
             return 0;
@@ -131,14 +131,14 @@ public final class WriteLedger implements WriteListener {
         words.setLong((int) sequence - 1, IN_DOUBT);
     }
 
-    /** Hears what there is to be told. @return work done */
+    /** Receives outcomes, and returns the work done. */
     public int poll() {
         if (isOver) {
             return 0;
         }
         final int work = writer.poll(this, TELL_LIMIT);
         if (isOver) {
-            // What it keeps for writes without an answer is needed by the next one.
+            // The next writer needs the memory of its window.
             close();
         }
         return work;
@@ -196,12 +196,12 @@ public final class WriteLedger implements WriteListener {
         }
     }
 
-    /** Whether its open was answered, and all that it offered. */
+    /** Returns whether its open and all of its writes have an outcome. */
     public boolean isSettled() {
         return isOver || isOpened && writer.pending() == 0;
     }
 
-    /** Whether an answer told that its fence was raised. */
+    /** Returns whether its open was acknowledged. */
     public boolean isOpened() {
         return isOpened;
     }
@@ -220,7 +220,7 @@ public final class WriteLedger implements WriteListener {
         return grant;
     }
 
-    /** Writes that were taken and of which nothing was told yet. */
+    /** Returns the number of writes without an outcome. */
     int pending() {
         return isOver ? 0 : writer.pending();
     }
@@ -237,27 +237,27 @@ public final class WriteLedger implements WriteListener {
         return refusedFull;
     }
 
-    /** Whether its writer has stopped. */
+    /** Returns whether its writer has stopped. */
     public boolean isOver() {
         return isOver;
     }
 
-    /** What the client library reported that must not happen. @return null if nothing */
+    /** Returns what the client library has reported that must not happen, or null. */
     public String wrong() {
         return wrong;
     }
 
-    /** Sequences that were offered. @return from 0 */
+    /** Returns the highest sequence that was offered, or 0. */
     int sequences() {
         return words.size();
     }
 
-    /** The last word about a sequence. @return {@link #REFUSED}, {@link #IN_DOUBT}, or that it was acknowledged */
+    /** Returns {@link #REFUSED}, {@link #IN_DOUBT}, or the generation and position of an acknowledged write. */
     long word(final long sequence) {
         return words.getLong((int) sequence - 1);
     }
 
-    /** The payload that was offered last under a sequence. @return its number */
+    /** Returns the number of the payload that was last offered with a sequence. */
     long number(final long sequence) {
         return numbers.getLong((int) sequence - 1);
     }

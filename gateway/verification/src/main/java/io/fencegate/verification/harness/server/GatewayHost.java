@@ -31,7 +31,7 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
  * Runs one single gateway after another, each a process, on a media driver that outlives them. Not thread-safe.
  */
 public final class GatewayHost implements AutoCloseable {
-    /** The shortest: the line changes over to the next one every few thousand writes. */
+    /** The minimum, so that the journal rolls over every few thousand writes. */
     private static final String SEGMENT_LENGTH = "1m";
 
     private static final long STANDBY_TIMEOUT_MS = 60_000;
@@ -51,12 +51,7 @@ public final class GatewayHost implements AutoCloseable {
     private Path journalNow;
     private ChildProcess standby;
 
-    /**
-     * Starts the media driver.
-     *
-     * @param stage that ends the gateways
-     * @param settings of the gateways, as {@code name=value}
-     */
+    /** Starts the media driver. The gateways get the settings, each as {@code name=value}. */
     public GatewayHost(final LocalDeployment stage, final List<String> settings) {
         this.stage = stage;
         gateway = new SupervisedServer("gateway", stage.directory().resolve("log"), this::takeStandby);
@@ -70,22 +65,17 @@ public final class GatewayHost implements AutoCloseable {
         driverFile = IoUtil.mapExistingFile(new File(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE), "cnc");
     }
 
-    /** Where the media driver keeps its buffers. @return for clients */
+    /** Returns the media driver's directory. */
     public String aeronDirectory() {
         return driver.aeronDirectoryName();
     }
 
-    /** What seals grants. @return that which the gateways verify with */
+    /** Returns the key with which the gateways verify grants. */
     public SealKey key() {
         return key;
     }
 
-    /**
-     * Halves the start of the gateways to come: one of them runs for nothing but what its JVM loads, which the others
-     * share.
-     *
-     * @param journal that it may begin
-     */
+    /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */
     public void hasten(final Path journal) {
         final Path classData = stage.directory().resolve("gateway.jsa");
         flags.add("-XX:ArchiveClassesAtExit=" + classData);
@@ -106,7 +96,7 @@ public final class GatewayHost implements AutoCloseable {
         }
     }
 
-    /** Begins the next gateway; it is not ready yet. Whoever is connected to the media driver by now is none. */
+    /** Starts the next gateway, without waiting until it is ready. */
     public void begin(final Path journal) {
         begin(journal, served.contains(journal) ? StandbyGateway.OLD : StandbyGateway.NEW);
     }
@@ -127,10 +117,9 @@ public final class GatewayHost implements AutoCloseable {
     }
 
     /**
-     * Whether the gateway serves.
+     * Returns whether the gateway serves.
      *
-     * @return true from then on
-     * @throws CommandException VIOLATION if it ended by itself
+     * @throws CommandException VIOLATION if it has exited by itself
      */
     public boolean isReady() {
         try {
@@ -146,21 +135,21 @@ public final class GatewayHost implements AutoCloseable {
         }
     }
 
-    /** kill -9. */
+    /** Sends SIGKILL. */
     public void kill() {
         gateway.kill();
         bury();
     }
 
-    /** Asks the gateway to end in good order. */
+    /** Sends SIGTERM, and waits for the exit. */
     public void end() {
         gateway.process().close();
         bury();
     }
 
     /**
-     * Tells the media driver that the dead gateway is gone, which it else believes after ten seconds, while the next one
-     * could take no client.
+     * Closes the dead gateway's client at the media driver. The driver would notice only after ten seconds, and until then
+     * the next gateway could accept no connection.
      */
     private void bury() {
         final ManyToOneRingBuffer commands =

@@ -27,28 +27,28 @@ import java.util.Optional;
  * for JVM start-up.
  */
 final class StandbyGateway {
-    /** The JVM is up; the gateway has not begun. */
+    /** Printed when the JVM is up. */
     static final String STANDBY = "standby";
 
-    /** What it serves with follows. */
+    /** Printed, with the gateway's report, when it serves. */
     static final String READY = "READY";
 
-    /** The journal is to be begun. */
+    /** The command to create a journal. */
     static final String NEW = "new ";
 
-    /** The journal was served before. */
+    /** The command to open an existing journal. */
     static final String OLD = "old ";
 
-    /** The journal is to be begun, and then the process ends by itself. */
+    /** The command to create a journal, and then to exit. */
     static final String REHEARSAL = "rehearsal ";
 
     private StandbyGateway() {}
 
     /**
-     * Begins at the first line of standard input, and ends in good order when that ends. The line names the journal, behind
-     * a word that says whether it is to be begun.
+     * Starts the gateway at the first line of standard input, which is a command and a journal, and stops it when the input
+     * ends.
      *
-     * @param args folder of the system, folder of the media driver, and settings as {@code name=value}
+     * @param args the data directory, the media driver's directory, and settings as {@code name=value}
      * @throws IOException if standard input cannot be read
      */
     public static void main(final String[] args) throws IOException {
