@@ -11,7 +11,7 @@ import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +26,11 @@ final class BackupSteps {
     private static final long PAUSE_MS = 10_000;
 
     /** A trial gateway's settings name no sequencer. */
-    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", Product.SEQUENCER.sequencerEndpoints());
+    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", TestDeployment.SEQUENCER.sequencerEndpoints());
 
     private final List<Path> all = new ArrayList<>();
     private final PartitionRun partition;
-    private final Product product;
+    private final TestDeployment deployment;
     private final ServerSteps servers;
     private final Random random;
     private int targets;
@@ -42,7 +42,7 @@ final class BackupSteps {
         this.partition = partition;
         this.servers = servers;
         this.random = random;
-        product = partition.product();
+        deployment = partition.deployment();
     }
 
     /** A backup while the load runs, and nothing else happens. */
@@ -83,9 +83,9 @@ final class BackupSteps {
     }
 
     private void finishBeside(final BackupPause pause, final Invocation command) {
-        product.supervisor().awaitAtMost(PAUSE_MS, command::hasEnded);
+        deployment.supervisor().awaitAtMost(PAUSE_MS, command::hasEnded);
         pause.resume();
-        product.finish(command).requireSuccess();
+        deployment.finish(command).requireSuccess();
     }
 
     /** A backup of a node that is stopped. The other members acknowledge more writes meanwhile. */
@@ -97,7 +97,7 @@ final class BackupSteps {
             partition.awaitWrites(1);
         }
         final long acknowledged = partition.model().positionLast();
-        final Invocation backup = product.finish(start(node));
+        final Invocation backup = deployment.finish(start(node));
         gateway.start();
         final boolean hasWarned = gateway.isReplicated() && backup.out().contains("\"complete\":false");
         compare(backup, hasWarned ? 0 : acknowledged);
@@ -131,7 +131,7 @@ final class BackupSteps {
         partition.model().restore(range.positionFirst(), range.positionLast());
         partition.switchTo(gateway);
         partition.probe().requireRefused(gateway, stale);
-        product.await("a standby to notice the restore", partition.load().logs()::hasNoticedRestore);
+        deployment.await("a standby to notice the restore", partition.load().logs()::hasNoticedRestore);
         partition.load().expectRestore();
         newest = null;
         targets++;
@@ -144,14 +144,14 @@ final class BackupSteps {
         try (Gateway parent = partition.newTrialGateway()) {
             final Path directory = parent.nodes().get(0).disk().root();
             restoreInto(parent, newest.directory, FROM_SEQUENCER);
-            product.run("journal", "split", "--partitions", count, "--dir", directory, parent.options());
+            deployment.run("journal", "split", "--partitions", count, "--dir", directory, parent.options());
             for (int index = partition.model().index(); index < count; index += PartitionModel.COUNT) {
                 try (Gateway child = partition.newTrialGateway(new Partition(index, count))) {
                     final Path journal = child.nodes().get(0).journal();
                     Shell.run("cp", "-a", directory + "/partition" + index + "/journal", journal.toString());
                     child.start();
                     partition.contents().checkGateway(child, partition.model(), newest.range.positionLast());
-                    product.verify(List.of(journal));
+                    deployment.verify(List.of(journal));
                 }
             }
         }
@@ -164,31 +164,31 @@ final class BackupSteps {
         }
         final Path any = all.get(random.nextInt(all.size()));
         for (final Invocation change : List.of(
-                servers.startCheckpoint(any), product.start("journal", "retain", any, "--before", Long.MAX_VALUE))) {
-            if (product.finish(change).process().exitCode() != ExitCode.USAGE.code()) {
+                servers.startCheckpoint(any), deployment.start("journal", "retain", any, "--before", Long.MAX_VALUE))) {
+            if (deployment.finish(change).process().exitCode() != ExitCode.USAGE.code()) {
                 throw Checks.violation(change + " did not refuse a backup: " + change.out() + " " + change.err());
             }
         }
-        product.verify(all);
+        deployment.verify(all);
     }
 
     /** After a restore, the journal may be behind the newest backup, and so needs another target. */
     private Path target() {
-        return product.root().resolve("backups" + partition.model().index() + "-" + targets);
+        return deployment.root().resolve("backups" + partition.model().index() + "-" + targets);
     }
 
     private Invocation start(final Member node) {
-        return product.start("backup", node.disk().root(), target(), "--json");
+        return deployment.start("backup", node.disk().root(), target(), "--json");
     }
 
     private BackupPause pause(final Invocation backup, final String step) {
-        return new BackupPause(backup, target(), step, product.logs());
+        return new BackupPause(backup, target(), step, deployment.logs());
     }
 
     /** Waits for a backup that must reach a position, restores it to a gateway of its own, and compares that. */
     private void compare(final Invocation backup, final long acknowledged) {
         final Path directory =
-                Path.of(Invocation.field(product.finish(backup).requireSuccess().out(), "backup"));
+                Path.of(Invocation.field(deployment.finish(backup).requireSuccess().out(), "backup"));
         partition.pauseLoad();
         final ContentCheck.Range range = ContentCheck.checkJournal(directory.resolve("journal"), partition.model());
         if (range.positionLast() < acknowledged) {
@@ -207,7 +207,7 @@ final class BackupSteps {
     }
 
     private void restoreInto(final Gateway gateway, final Path backup, final List<String> floor) {
-        product.run(
+        deployment.run(
                 "restore",
                 backup,
                 List.of("--timeout", "1m"),

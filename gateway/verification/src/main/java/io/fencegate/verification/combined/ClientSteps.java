@@ -6,7 +6,7 @@ import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Random;
@@ -16,7 +16,7 @@ final class ClientSteps {
     private static final Duration TIMEOUT_SHORT = Duration.ofSeconds(1);
 
     private final PartitionRun partition;
-    private final Product product;
+    private final TestDeployment deployment;
     private final ServerSteps servers;
     private final Random random;
 
@@ -24,7 +24,7 @@ final class ClientSteps {
         this.partition = partition;
         this.servers = servers;
         this.random = random;
-        product = partition.product();
+        deployment = partition.deployment();
     }
 
     /** Between two writes to the quiet resources, the gateway restarts, and retention removes all of its earlier run. */
@@ -51,7 +51,7 @@ final class ClientSteps {
     void awaitQuietTurn() {
         final long turns = partition.load().logs().requestQuietTurn();
         partition.load().resume();
-        product.await(
+        deployment.await(
                 "the quiet resources to be held", () -> partition.counts().count(Count.QUIET_TURNS) >= turns);
     }
 
@@ -64,10 +64,10 @@ final class ClientSteps {
         try (FencegateConnection connection = FencegateConnection.connectInBackground(partition.url(TIMEOUT_SHORT));
                 TimedOutWrites tenure = begin(connection, isDiskFull)) {
             SupervisedServer.whilePaused(partition.gateway().nodes(), tenure::timeOut);
-            product.await("the gateway to respond again", tenure::isGatewayBack);
+            deployment.await("the gateway to respond again", tenure::isGatewayBack);
             if (isDiskFull) {
                 servers.freeDisks();
-                product.supervisor().sleep(ServerSteps.SPACE_NOTICED_MS);
+                deployment.supervisor().sleep(ServerSteps.SPACE_NOTICED_MS);
             }
             final TimedOutWrites.Outcome outcome = tenure.writeOn();
             if (outcome == TimedOutWrites.Outcome.REFUSED && !isDiskFull) {
@@ -79,7 +79,7 @@ final class ClientSteps {
 
     private TimedOutWrites begin(final FencegateConnection connection, final boolean isDiskFull) {
         final ResourceModel resource = partition.model().resources().get(random.nextInt(PartitionModel.RESOURCES));
-        return product.supervisor()
+        return deployment.supervisor()
                 .awaitResult(
                         "a holder with a short timeout to write",
                         () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random));

@@ -13,7 +13,7 @@ import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.Evidence;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
@@ -120,9 +120,9 @@ public final class CombinedCommand extends IsolatedCommand {
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
         terminal().printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = MountNamespace.ROOT.resolve("round" + roundSeed);
-        final Product product = new Product(installation, root, isQuickCheck());
+        final TestDeployment deployment = new TestDeployment(installation, root, isQuickCheck());
         try {
-            new Round(terminal(), product, aeronDirectory, plan, random).run(totals);
+            new Round(terminal(), deployment, aeronDirectory, plan, random).run(totals);
         } catch (final RuntimeException failed) {
             Evidence.saveFiles(root, keep);
             throw failed;

@@ -15,7 +15,7 @@ import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class PartitionRun implements AutoCloseable {
     private static final int PORTS_PER_PARTITION = 100;
 
     private final Coverage<Count> counts = new Coverage<>(Count.class);
-    private final Product product;
+    private final TestDeployment deployment;
     private final ContentCheck contents;
     private final Map<String, String> settings;
     private final PartitionModel model;
@@ -46,23 +46,23 @@ final class PartitionRun implements AutoCloseable {
 
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
-            final Product product,
+            final TestDeployment deployment,
             final String aeronDirectory,
             final int index,
             final Map<String, String> settings,
             final Random random) {
-        this.product = product;
-        contents = new ContentCheck(product, aeronDirectory, counts);
+        this.deployment = deployment;
+        contents = new ContentCheck(deployment, aeronDirectory, counts);
         this.settings = settings;
         model = new PartitionModel(index);
         load = new WriteLoad(model, counts, aeronDirectory, random);
-        followers = new Followers(product, model, counts);
-        probe = new TokenProbe(product, aeronDirectory, model, counts);
-        product.supervisor().whileWaiting(load::check);
+        followers = new Followers(deployment, model, counts);
+        probe = new TokenProbe(deployment, aeronDirectory, model, counts);
+        deployment.supervisor().whileWaiting(load::check);
     }
 
-    Product product() {
-        return product;
+    TestDeployment deployment() {
+        return deployment;
     }
 
     ContentCheck contents() {
@@ -133,7 +133,7 @@ final class PartitionRun implements AutoCloseable {
     private Gateway newGateway(
             final Partition share, final Addresses addresses, final boolean isNew, final boolean usesInit) {
         final String name = "partition" + model.index() + "-gateway" + ++gateways;
-        return new Gateway(product, new Gateway.Layout(name, share, addresses, isNew, usesInit, settings));
+        return new Gateway(deployment, new Gateway.Layout(name, share, addresses, isNew, usesInit, settings));
     }
 
     /** Starts the current gateway, or another in its place. The paused load reconnects only to new addresses. */
@@ -148,7 +148,7 @@ final class PartitionRun implements AutoCloseable {
         gateway = next;
         if (isMoved) {
             stopProxy();
-            proxy = product.localProxy(model.index(), joinGateways(Addresses::gatewayChannels));
+            proxy = deployment.localProxy(model.index(), joinGateways(Addresses::gatewayChannels));
             proxy.start();
         }
         gateway.start();
@@ -160,7 +160,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns a connection string with a timeout. */
     String url(final Duration timeout) {
-        return "fencegate://" + Product.SEQUENCER.members() + "?timeout=" + timeout.toMillis() + "ms&gateway="
+        return "fencegate://" + TestDeployment.SEQUENCER.members() + "?timeout=" + timeout.toMillis() + "ms&gateway="
                 + joinGateways(Addresses::members);
     }
 
@@ -184,7 +184,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns once the load has no call in progress. */
     void pauseLoad() {
-        product.await("the load to pause", load::tryPause);
+        deployment.await("the load to pause", load::tryPause);
     }
 
     /** Resumes the load, and returns once a number of further writes are acknowledged. */
@@ -199,14 +199,14 @@ final class PartitionRun implements AutoCloseable {
         final long ticks = counts.count(Count.TICKS);
         final long turns = counts.count(Count.TAKE_OVERS);
         load.resume();
-        product.await("a take-over", () -> counts.count(Count.TAKE_OVERS) > turns);
-        product.await("the job with a minimum hold time to run", () -> counts.count(Count.TICKS) > ticks);
+        deployment.await("a take-over", () -> counts.count(Count.TAKE_OVERS) > turns);
+        deployment.await("the job with a minimum hold time to run", () -> counts.count(Count.TICKS) > ticks);
     }
 
     /** Waits for a condition that writes bring about, and meanwhile lets the load run without rests. */
     void awaitUnderFullLoad(final String what, final BooleanSupplier condition) {
         load.skipRests(true);
-        product.await(what, condition);
+        deployment.await(what, condition);
         load.skipRests(false);
     }
 
@@ -214,7 +214,7 @@ final class PartitionRun implements AutoCloseable {
     void check() {
         pauseLoad();
         contents.checkGateway(gateway, model, LogModel.LIVE);
-        product.await("the standbys, followers and views to catch up", load.logs()::areReadersCaughtUp);
+        deployment.await("the standbys, followers and views to catch up", load.logs()::areReadersCaughtUp);
         followers.check(() -> ContentCheck.positionFirst(gateway));
         checkRetained(ContentCheck.positionFirst(gateway));
     }
@@ -248,7 +248,7 @@ final class PartitionRun implements AutoCloseable {
     void awaitCaughtUp() {
         pauseLoad();
         for (final Member node : gateway.nodes()) {
-            product.await(
+            deployment.await(
                     node + " to catch up",
                     () -> ContentCheck.checkJournal(node.journal(), model).positionLast() >= model.positionLast());
         }
@@ -259,7 +259,7 @@ final class PartitionRun implements AutoCloseable {
         awaitCaughtUp();
         followers.close();
         gateway.stop(gateway.nodes(), true);
-        product.verify(gateway.nodes().stream().map(Member::journal).toList());
+        deployment.verify(gateway.nodes().stream().map(Member::journal).toList());
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.Refusals;
-import io.fencegate.verification.harness.host.Snapshot;
+import io.fencegate.verification.harness.host.DirectorySnapshot;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class RollbackSteps {
         this.servers = servers;
         this.backups = backups;
         this.random = random;
-        refusals = new Refusals(partition.product(), () -> partition.counts().add(Count.DIRECTORIES_REFUSED));
+        refusals = new Refusals(partition.deployment(), () -> partition.counts().add(Count.DIRECTORIES_REFUSED));
     }
 
     /** One member's directory is put back. It must copy what it lacks, and nothing is lost. */
@@ -42,7 +42,7 @@ final class RollbackSteps {
             return;
         }
         final List<Member> member = List.of(servers.anyNode());
-        final List<Snapshot> snapshots = takeSnapshots(member);
+        final List<DirectorySnapshot> snapshots = takeSnapshots(member);
         final Grant stale = moveOn();
         // If all stop, the member may be among the first two to come back.
         gateway.stop(random.nextBoolean() ? member : gateway.nodes(), random.nextBoolean());
@@ -56,7 +56,7 @@ final class RollbackSteps {
     void rollBack() {
         final Gateway gateway = partition.gateway();
         partition.awaitCaughtUp();
-        final List<Snapshot> snapshots = takeSnapshots(gateway.nodes());
+        final List<DirectorySnapshot> snapshots = takeSnapshots(gateway.nodes());
         final Grant stale = moveOn();
         partition.followers().close();
         gateway.stop(gateway.nodes(), random.nextBoolean());
@@ -85,7 +85,7 @@ final class RollbackSteps {
         final Member node = original.nodes().get(0);
         try (Gateway second = partition.newSecondGateway()) {
             final Member copy = second.nodes().get(0);
-            SupervisedServer.whilePaused(List.of(node), () -> Snapshot.copy(node.journal(), copy.journal()));
+            SupervisedServer.whilePaused(List.of(node), () -> DirectorySnapshot.copy(node.journal(), copy.journal()));
             final Refusals.Advice takeOver = refusals.ofStart(second).get(0);
             final Grant stale = moveOn();
             partition.followers().close();
@@ -113,10 +113,10 @@ final class RollbackSteps {
         current.start();
     }
 
-    private List<Snapshot> takeSnapshots(final List<Member> nodes) {
+    private List<DirectorySnapshot> takeSnapshots(final List<Member> nodes) {
         final Gateway gateway = partition.gateway();
-        final List<Snapshot> snapshots = new ArrayList<>();
-        SupervisedServer.whilePaused(nodes, () -> nodes.forEach(node -> snapshots.add(new Snapshot(gateway.dataOf(node)))));
+        final List<DirectorySnapshot> snapshots = new ArrayList<>();
+        SupervisedServer.whilePaused(nodes, () -> nodes.forEach(node -> snapshots.add(new DirectorySnapshot(gateway.dataOf(node)))));
         return snapshots;
     }
 

@@ -7,7 +7,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,25 +18,25 @@ import org.agrona.LangUtil;
 /** Runs one plan on a new deployment. The partitions take their steps at the same time, each on a thread of its own. */
 final class Round {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private final List<Product> products = new ArrayList<>();
+    private final List<TestDeployment> deployments = new ArrayList<>();
     private final List<PartitionSteps> partitions = new ArrayList<>();
-    private final Product product;
+    private final TestDeployment deployment;
     private final SharedSequencer sequencer;
 
     Round(
             final Terminal terminal,
-            final Product product,
+            final TestDeployment deployment,
             final String aeronDirectory,
             final Plan plan,
             final Random random) {
-        this.product = product;
-        products.add(product.forOtherThread());
-        sequencer = new SharedSequencer(products.get(0));
-        product.supervisor().whileWaiting(sequencer::supervise);
+        this.deployment = deployment;
+        deployments.add(deployment.forOtherThread());
+        sequencer = new SharedSequencer(deployments.get(0));
+        deployment.supervisor().whileWaiting(sequencer::supervise);
         for (int index = 0; index < PartitionModel.COUNT; index++) {
-            final Product own = product.forOtherThread();
+            final TestDeployment own = deployment.forOtherThread();
             own.supervisor().whileWaiting(this::checkNotFailed);
-            products.add(own);
+            deployments.add(own);
             final PartitionRun partition =
                     new PartitionRun(own, aeronDirectory, index, plan.settings(), new Random(random.nextLong()));
             partitions.add(new PartitionSteps(terminal, partition, sequencer, plan, new Random(random.nextLong())));
@@ -54,7 +54,7 @@ final class Round {
             sequencer.start();
             partitions.forEach(partition -> threads.add(start(partition, totals)));
             // Every wait of a partition has a time limit of its own.
-            product.supervisor()
+            deployment.supervisor()
                     .await(
                             "the partitions",
                             Long.MAX_VALUE,
@@ -69,7 +69,7 @@ final class Round {
                     "the partitions to end",
                     Long.MAX_VALUE,
                     () -> threads.stream().noneMatch(Thread::isAlive));
-            products.forEach(each -> each.supervisor().killAll());
+            deployments.forEach(each -> each.supervisor().killAll());
         }
         if (failure.get() != null) {
             LangUtil.rethrowUnchecked(failure.get());

@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.combined.client.TokenProbe;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.host.Snapshot;
+import io.fencegate.verification.harness.host.DirectorySnapshot;
 import java.time.Duration;
 import java.util.Random;
 
@@ -59,7 +59,7 @@ final class SequencerSteps {
         partition.pauseLoad();
         probe.awaitNoLeases();
         sequencer.stop(random.nextBoolean());
-        final Snapshot snapshot = new Snapshot(sequencer.directory());
+        final DirectorySnapshot snapshot = new DirectorySnapshot(sequencer.directory());
         sequencer.start();
         if (random.nextInt(3) == 0) {
             rebuild();

@@ -9,7 +9,7 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -22,13 +22,13 @@ final class ServerSteps {
     private static final int MEMBERS = 3;
 
     private final PartitionRun partition;
-    private final Product product;
+    private final TestDeployment deployment;
     private final Random random;
 
     ServerSteps(final PartitionRun partition, final Random random) {
         this.partition = partition;
         this.random = random;
-        product = partition.product();
+        deployment = partition.deployment();
     }
 
     /** Returns the single gateway's node, or any member. */
@@ -43,7 +43,7 @@ final class ServerSteps {
 
     /** Starts a checkpoint of a journal. */
     Invocation startCheckpoint(final Path journal) {
-        return product.start("journal", "checkpoint", journal);
+        return deployment.start("journal", "checkpoint", journal);
     }
 
     void checkpoint() {
@@ -51,13 +51,13 @@ final class ServerSteps {
     }
 
     void checkpoint(final Member node) {
-        product.run("journal", "checkpoint", node.journal());
+        deployment.run("journal", "checkpoint", node.journal());
     }
 
     /** Starts to remove the history before a position. */
     Invocation startRetention(final Path journal, final long before) {
         partition.model().allowTrim(before);
-        return product.start("journal", "retain", journal, "--before", before);
+        return deployment.start("journal", "retain", journal, "--before", before);
     }
 
     void retain() {
@@ -67,7 +67,7 @@ final class ServerSteps {
     void retain(final List<Member> nodes, final long before) {
         partition.model().allowTrim(before);
         for (final Member node : nodes) {
-            product.run("journal", "retain", node.journal(), "--before", before);
+            deployment.run("journal", "retain", node.journal(), "--before", before);
         }
     }
 
@@ -120,7 +120,7 @@ final class ServerSteps {
         }
         freeDisks();
         // An open before that would use the segment of its start.
-        product.supervisor().sleep(SPACE_NOTICED_MS);
+        deployment.supervisor().sleep(SPACE_NOTICED_MS);
     }
 
     /** Keeps every disk below the reserve until a write is refused. */
@@ -182,7 +182,7 @@ final class ServerSteps {
     void importInto(final Gateway target, final Path journal, final List<String> floor) {
         final int member = random.nextInt(MEMBERS);
         final Member node = target.nodes().get(member);
-        product.run(
+        deployment.run(
                 "journal",
                 "import",
                 journal,

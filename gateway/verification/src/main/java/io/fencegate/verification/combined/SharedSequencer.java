@@ -2,7 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,12 +14,12 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /** The sequencer of a round, on which the threads of all partitions act. Thread-safe. */
 final class SharedSequencer {
     private final ReadWriteLock turns = new ReentrantReadWriteLock(true);
-    private final Product product;
+    private final TestDeployment deployment;
     private SupervisedServer node;
 
     /** Starts nothing yet. Nothing else may use the product's supervisor. */
-    SharedSequencer(final Product product) {
-        this.product = product;
+    SharedSequencer(final TestDeployment deployment) {
+        this.deployment = deployment;
     }
 
     /**
@@ -37,7 +37,7 @@ final class SharedSequencer {
     }
 
     Path directory() {
-        return product.sequencerDirectory();
+        return deployment.sequencerDirectory();
     }
 
     /** Starts it, and waits until it is ready. */
@@ -46,8 +46,8 @@ final class SharedSequencer {
     }
 
     private synchronized void start(final List<String> options) {
-        node = product.startSequencer(options);
-        product.await("the sequencer to be ready", node::isReady);
+        node = deployment.startSequencer(options);
+        deployment.await("the sequencer to be ready", node::isReady);
     }
 
     /** Stops it with SIGTERM or SIGKILL. */
@@ -68,7 +68,7 @@ final class SharedSequencer {
 
     /** Sends it SIGSTOP, and SIGCONT after a time. */
     synchronized void pause(final long durationMs) {
-        SupervisedServer.whilePaused(List.of(node), () -> product.supervisor().sleep(durationMs));
+        SupervisedServer.whilePaused(List.of(node), () -> deployment.supervisor().sleep(durationMs));
     }
 
     /** Throws a VIOLATION if it has exited by itself. */

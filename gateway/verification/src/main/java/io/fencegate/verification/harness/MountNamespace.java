@@ -137,19 +137,19 @@ public final class MountNamespace {
     }
 
     /** Copies a directory to a place that outlives the namespace, and returns the copy. */
-    public static Path rescue(final Path folder) {
+    public static Path rescue(final Path directory) {
         try {
             final Path copy = Files.createTempDirectory("fencegate-broken-");
-            final int code = new ProcessBuilder("cp", "-r", "--sparse=always", folder.toString(), copy.toString())
+            final int code = new ProcessBuilder("cp", "-r", "--sparse=always", directory.toString(), copy.toString())
                     .inheritIO()
                     .start()
                     .waitFor();
-            return code == 0 ? copy.resolve(folder.getFileName()) : folder;
+            return code == 0 ? copy.resolve(directory.getFileName()) : directory;
         } catch (final IOException failed) {
-            throw new CommandException(ExitCode.IMPOSSIBLE, "cannot copy: dir=" + folder + " " + failed.getMessage());
+            throw new CommandException(ExitCode.IMPOSSIBLE, "cannot copy: dir=" + directory + " " + failed.getMessage());
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return folder;
+            return directory;
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.Random;
  * @param failover receives the time until each operation succeeded after a kill, in nanoseconds
  */
 record Injection(
-        Deployment deployment,
+        NetworkDeployment deployment,
         Clients clients,
         Monitor monitor,
         Random random,

@@ -17,10 +17,10 @@ final class Monitor {
     private static final long SERVICE_LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supervisor supervisor;
-    private final Deployment deployment;
+    private final NetworkDeployment deployment;
     private final Clients clients;
 
-    Monitor(final Deployment deployment, final Clients clients) {
+    Monitor(final NetworkDeployment deployment, final Clients clients) {
         this.deployment = deployment;
         this.clients = clients;
         supervisor = deployment.supervisor();
@@ -71,6 +71,6 @@ final class Monitor {
         await(
                 "every member to join and catch up",
                 () -> positions.keySet().stream()
-                        .allMatch(service -> deployment.cluster(service).isHealthy( positions.get(service))));
+                        .allMatch(service -> deployment.cluster(service).isHealthy(positions.get(service))));
     }
 }

@@ -12,7 +12,7 @@ import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.host.Tunnels;
-import io.fencegate.verification.harness.workload.LogWorkload;
+import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -170,14 +170,14 @@ public final class NetworkCommand extends IsolatedCommand {
                 ? Installation.Kind.QUICK_LINKED
                 : isQuickJvm ? Installation.Kind.QUICK : Installation.Kind.AS_SHIPPED;
         final Map<String, String> all = new LinkedHashMap<>();
-        all.put(Settings.FENCES_CAPACITY.name(), Integer.toString(LogWorkload.FENCES));
+        all.put(Settings.FENCES_CAPACITY.name(), Integer.toString(ClusterWorkload.FENCES));
         if (kind != Installation.Kind.AS_SHIPPED) {
             all.put(Settings.GATEWAY_WARM_UP.name(), "100");
         }
         all.putAll(settings);
         final Path images = disk == null ? null : disk.toAbsolutePath();
-        final Deployment deployment =
-                new Deployment(members, new Deployment.Platform(stepsClocks(plan), hasTunnels, images, kind), all);
+        final NetworkDeployment deployment =
+                new NetworkDeployment(members, new NetworkDeployment.Platform(stepsClocks(plan), hasTunnels, images, kind), all);
         final ResultLine summary = new ResultLine()
                 .with("members", members)
                 .with("seed", seed)

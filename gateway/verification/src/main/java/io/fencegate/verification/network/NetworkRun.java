@@ -11,8 +11,8 @@ import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Member;
+import io.fencegate.verification.harness.workload.ClusterWorkload;
 import io.fencegate.verification.harness.workload.FinalCheck;
-import io.fencegate.verification.harness.workload.LogWorkload;
 import io.fencegate.verification.history.History;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,16 +33,16 @@ final class NetworkRun {
     private final Map<String, JournalHash> destroyedJournals = new LinkedHashMap<>();
     private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
     private final Terminal terminal;
-    private final Deployment deployment;
-    private final LogWorkload workload;
+    private final NetworkDeployment deployment;
+    private final ClusterWorkload workload;
     private final Clients clients;
     private final Monitor monitor;
     private int completed;
 
-    NetworkRun(final Terminal terminal, final Deployment deployment) {
+    NetworkRun(final Terminal terminal, final NetworkDeployment deployment) {
         this.terminal = terminal;
         this.deployment = deployment;
-        workload = new LogWorkload(deployment.supervisor());
+        workload = new ClusterWorkload(deployment.supervisor());
         clients = workload.clients();
         monitor = new Monitor(deployment, clients);
     }
@@ -94,7 +94,7 @@ final class NetworkRun {
         final ClientConfig config = deployment.clientConfig();
         clients.start(config);
         monitor.awaitService();
-        workload.startLogClients(config, Deployment.PROXY_PORT, random);
+        workload.startLogClients(config, NetworkDeployment.PROXY_PORT, random);
         monitor.awaitHealthy();
         terminal.printNotice("started: tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }

@@ -5,7 +5,7 @@ import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
-import io.fencegate.verification.harness.workload.LogWorkload;
+import io.fencegate.verification.harness.workload.ClusterWorkload;
 import io.fencegate.verification.pods.kubernetes.Cluster;
 import io.fencegate.verification.pods.kubernetes.Manifest;
 import java.io.IOException;
@@ -65,7 +65,7 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
         try {
             final Path values = Files.writeString(
                     directory.resolve("values.yaml"),
-                    VALUES.formatted(Network.address(Network.CLIENTS), Installation.QUICK_FLAGS, LOG_BUDGET, LogWorkload.FENCES));
+                    VALUES.formatted(Network.address(Network.CLIENTS), Installation.QUICK_FLAGS, LOG_BUDGET, ClusterWorkload.FENCES));
             final String chart =
                     checkout.resolve(OciImage.SOURCES).resolve("chart").toString();
             final List<String> helm =

@@ -8,7 +8,7 @@ import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.Supervisor;
-import io.fencegate.verification.harness.workload.LogWorkload;
+import io.fencegate.verification.harness.workload.ClusterWorkload;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.pods.kubernetes.Cluster;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ final class Load implements AutoCloseable {
 
     private final LeaseFlood leases = new LeaseFlood();
     private final Supervisor supervisor;
-    private final LogWorkload workload;
+    private final ClusterWorkload workload;
     private final Clients clients;
     private final ClientConfig config;
     private final ProxyTunnel tunnel;
@@ -46,7 +46,7 @@ final class Load implements AutoCloseable {
                 .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
                 .withCredentials(PRINCIPAL, secret);
         tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);
-        workload = new LogWorkload(supervisor);
+        workload = new ClusterWorkload(supervisor);
         clients = workload.clients();
         supervisor.whileWaiting(() -> tunnel.route(cluster.endpoints(Chart.PROXY)));
     }

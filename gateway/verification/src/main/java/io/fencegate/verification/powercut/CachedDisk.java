@@ -66,12 +66,12 @@ final class CachedDisk implements AutoCloseable {
     }
 
     /** Cuts the power. Each cached sector is stored or lost at random. */
-    void cut(final Random chance) throws IOException {
+    void cut(final Random random) throws IOException {
         // The share varies, so that some cuts keep nothing and others almost everything.
-        final double share = chance.nextInt(3) / 2.0 * chance.nextDouble();
+        final double share = random.nextInt(3) / 2.0 * random.nextDouble();
         for (final Write write : cache) {
             for (int at = 0; at < write.bytes().length; at += SECTOR_LENGTH) {
-                if (chance.nextDouble() < share) {
+                if (random.nextDouble() < share) {
                     final int count = Math.min(SECTOR_LENGTH, write.bytes().length - at);
                     put(platter, ByteBuffer.wrap(write.bytes(), at, count), write.offset() + at);
                 }

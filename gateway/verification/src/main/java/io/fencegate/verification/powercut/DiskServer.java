@@ -43,7 +43,7 @@ final class DiskServer {
     private static final int POWER = 3;
 
     private static final int REQUEST_HEADER_LENGTH = 40;
-    private static final int ANSWER_HEADER_LENGTH = 16;
+    private static final int RESPONSE_HEADER_LENGTH = 16;
     private static final int WRITE_ARGUMENTS_LENGTH = 40;
     private static final int WRITE_LENGTH_MAX = 128 << 10;
     private static final int BUFFER_LENGTH = WRITE_LENGTH_MAX + 8192;
@@ -60,7 +60,7 @@ final class DiskServer {
     private static final int BLOCK_LENGTH = 4096;
 
     private final ByteBuffer request = ByteBuffer.allocateDirect(BUFFER_LENGTH).order(ByteOrder.nativeOrder());
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(BUFFER_LENGTH).order(ByteOrder.nativeOrder());
+    private final ByteBuffer response = ByteBuffer.allocateDirect(BUFFER_LENGTH).order(ByteOrder.nativeOrder());
     private final CachedDisk disk;
     private boolean hasPower = true;
     private boolean isWorn;
@@ -101,38 +101,38 @@ final class DiskServer {
         }
         request.flip();
         final int opcode = request.getInt(4);
-        answer.clear().position(ANSWER_HEADER_LENGTH);
+        response.clear().position(RESPONSE_HEADER_LENGTH);
         int error = 0;
         try {
             request.position(REQUEST_HEADER_LENGTH);
-            error = answer(Opcode.of(opcode), request.getLong(16));
+            error = handle(Opcode.of(opcode), request.getLong(16));
         } catch (final IOException failed) {
             error = EIO;
         }
         if (error >= 0) {
             if (error > 0) {
-                answer.position(ANSWER_HEADER_LENGTH);
+                response.position(RESPONSE_HEADER_LENGTH);
             }
-            answer.flip();
-            answer.putInt(0, answer.limit()).putInt(4, -error).putLong(8, request.getLong(8));
-            out.write(answer);
+            response.flip();
+            response.putInt(0, response.limit()).putInt(4, -error).putLong(8, request.getLong(8));
+            out.write(response);
         }
         return true;
     }
 
     /** Appends the results to the response's header, and returns an errno, 0 for success, or -1 for no response. */
-    private int answer(final Opcode opcode, final long node) throws IOException {
+    private int handle(final Opcode opcode, final long node) throws IOException {
         switch (opcode) {
-            case INIT -> greet();
+            case INIT -> init();
             case LOOKUP -> {
                 return lookUp();
             }
             case GETATTR, SETATTR -> {
-                answer.putLong(0).putInt(0).putInt(0);
+                response.putLong(0).putInt(0).putInt(0);
                 putAttributes(node);
             }
             case OPEN, OPENDIR ->
-                answer.putLong(0).putInt(node == POWER ? DIRECT_IO : 0).putInt(0);
+                response.putLong(0).putInt(node == POWER ? DIRECT_IO : 0).putInt(0);
             case READ -> read();
             case WRITE -> write(node);
             case FSYNC -> {
@@ -142,7 +142,7 @@ final class DiskServer {
                 }
                 disk.flush();
             }
-            case STATFS -> answer.put(new byte[80]);
+            case STATFS -> response.put(new byte[80]);
             case FLUSH, RELEASE, RELEASEDIR -> {
                 return 0;
             }
@@ -156,11 +156,11 @@ final class DiskServer {
         return 0;
     }
 
-    private void greet() {
+    private void init() {
         final int readahead = request.getInt(REQUEST_HEADER_LENGTH + 8);
-        answer.putInt(PROTOCOL_MAJOR).putInt(PROTOCOL_MINOR).putInt(readahead).putInt(BIG_WRITES);
-        answer.putShort((short) 0).putShort((short) 0).putInt(WRITE_LENGTH_MAX).putInt(1);
-        answer.put(new byte[36]);
+        response.putInt(PROTOCOL_MAJOR).putInt(PROTOCOL_MINOR).putInt(readahead).putInt(BIG_WRITES);
+        response.putShort((short) 0).putShort((short) 0).putInt(WRITE_LENGTH_MAX).putInt(1);
+        response.put(new byte[36]);
     }
 
     private int lookUp() {
@@ -174,35 +174,35 @@ final class DiskServer {
         if (node == 0) {
             return ENOENT;
         }
-        answer.putLong(node).putLong(0).putLong(0).putLong(0).putInt(0).putInt(0);
+        response.putLong(node).putLong(0).putLong(0).putLong(0).putInt(0).putInt(0);
         putAttributes(node);
         return 0;
     }
 
     private void putAttributes(final long node) {
         final long length = node == DISK ? disk.length() : 0;
-        answer.putLong(node).putLong(length).putLong(length / CachedDisk.SECTOR_LENGTH);
-        answer.put(new byte[36]);
-        answer.putInt(node == ROOT ? MODE_DIRECTORY : MODE_FILE).putInt(1);
-        answer.putInt(0).putInt(0).putInt(0).putInt(BLOCK_LENGTH).putInt(0);
+        response.putLong(node).putLong(length).putLong(length / CachedDisk.SECTOR_LENGTH);
+        response.put(new byte[36]);
+        response.putInt(node == ROOT ? MODE_DIRECTORY : MODE_FILE).putInt(1);
+        response.putInt(0).putInt(0).putInt(0).putInt(BLOCK_LENGTH).putInt(0);
     }
 
     private void read() throws IOException {
         checkPower();
         final long offset = request.getLong(REQUEST_HEADER_LENGTH + 8);
         final int length = request.getInt(REQUEST_HEADER_LENGTH + 16);
-        answer.limit(ANSWER_HEADER_LENGTH + length);
-        disk.read(answer, offset);
+        response.limit(RESPONSE_HEADER_LENGTH + length);
+        disk.read(response, offset);
     }
 
-    private void switchPower(final String order) throws IOException {
-        isWorn = order.equals(WORN);
-        refused = order.startsWith(REFUSE)
-                ? new String(HexFormat.of().parseHex(order.substring(REFUSE.length())), StandardCharsets.ISO_8859_1)
+    private void switchPower(final String command) throws IOException {
+        isWorn = command.equals(WORN);
+        refused = command.startsWith(REFUSE)
+                ? new String(HexFormat.of().parseHex(command.substring(REFUSE.length())), StandardCharsets.ISO_8859_1)
                 : null;
-        hasPower = isWorn || refused != null || order.equals(ON);
+        hasPower = isWorn || refused != null || command.equals(ON);
         if (!hasPower) {
-            disk.cut(new Random(Long.parseLong(order)));
+            disk.cut(new Random(Long.parseLong(command)));
         }
     }
 
@@ -227,10 +227,10 @@ final class DiskServer {
             }
             disk.write(request, offset);
         } else {
-            final byte[] order = new byte[length];
-            request.get(order);
-            switchPower(new String(order, StandardCharsets.UTF_8).strip());
+            final byte[] command = new byte[length];
+            request.get(command);
+            switchPower(new String(command, StandardCharsets.UTF_8).strip());
         }
-        answer.putInt(length).putInt(0);
+        response.putInt(length).putInt(0);
     }
 }

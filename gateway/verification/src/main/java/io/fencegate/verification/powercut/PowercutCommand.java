@@ -82,24 +82,24 @@ public final class PowercutCommand extends IsolatedCommand {
         return isKept ? ExitCode.DONE : ExitCode.VIOLATION;
     }
 
-    private boolean run(final Durability durability, final int headroom, final Random chance) {
+    private boolean run(final Durability durability, final int headroom, final Random random) {
         final boolean writesSurvive = durability == Durability.DISK;
         final List<String> settings = List.of(
                 Settings.JOURNAL_DURABILITY.name() + "=" + durability.name().toLowerCase(Locale.ROOT),
                 Settings.JOURNAL_CEILING_HEADROOM.name() + "=" + headroom,
                 Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-powercut-");
-                PluggedDisk disk = new PluggedDisk(stage.directory());
+        try (LocalDeployment processes = LocalDeployment.open(null, "fencegate-powercut-");
+                SimulatedDisk disk = new SimulatedDisk(processes.directory());
                 JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-");
-                GatewayHost host = new GatewayHost(stage, settings)) {
+                GatewayHost host = new GatewayHost(processes, settings)) {
             final CrashRounds rounds = new CrashRounds(
                     host,
                     () -> {
-                        disk.pull(chance.nextLong());
+                        disk.cutPower(random.nextLong());
                         host.kill();
-                        disk.plugIn();
+                        disk.restorePower();
                     },
-                    chance.nextLong());
+                    random.nextLong());
             ComparisonResult result = ComparisonResult.NOTHING;
             int done = 0;
             while (done < cuts && result.isKept()) {
@@ -107,7 +107,7 @@ public final class PowercutCommand extends IsolatedCommand {
                 result = result.plus(
                         writesSurvive
                                 ? rounds.survive(journals.next(), count)
-                                : rounds.forget(journals.next(), chance.nextInt(KILLS_BEFORE_MAX)));
+                                : rounds.forget(journals.next(), random.nextInt(KILLS_BEFORE_MAX)));
                 done += count;
             }
             print(durability, headroom, done, rounds, result);

@@ -11,7 +11,7 @@ import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.Evidence;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
@@ -72,13 +72,13 @@ public final class ProxiesCommand extends IsolatedCommand {
         final Path root = MountNamespace.ROOT.resolve("run");
         final Installation installation = new Installation(
                 MountNamespace.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
-        final Product product = new Product(installation, root, true);
+        final TestDeployment deployment = new TestDeployment(installation, root, true);
         final ResultLine summary = new ResultLine().with("seed", seed).with("faults", faults);
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
-            new ProxiesRun(terminal(), product, isReplicated ? MEMBERS : 1, new Random(seed))
+            new ProxiesRun(terminal(), deployment, isReplicated ? MEMBERS : 1, new Random(seed))
                     .run(driver.aeronDirectoryName(), faults, summary);
         } finally {
-            product.supervisor().killAll();
+            deployment.supervisor().killAll();
             Evidence.saveFiles(root, keep);
         }
         print(summary);

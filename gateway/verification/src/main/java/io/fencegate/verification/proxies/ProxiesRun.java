@@ -12,7 +12,7 @@ import io.fencegate.verification.harness.client.HistoryRecorder;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.workload.Case;
 import io.fencegate.verification.harness.workload.FinalCheck;
@@ -49,7 +49,7 @@ final class ProxiesRun {
     private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final List<RemoteHolder> holders = new ArrayList<>();
     private final Terminal terminal;
-    private final Product product;
+    private final TestDeployment deployment;
     private final Random random;
     private final Gateway gateway;
     private final List<SupervisedServer> proxies;
@@ -65,34 +65,34 @@ final class ProxiesRun {
     }
 
     /** Starts nothing yet. The gateway has one process, or as many members. */
-    ProxiesRun(final Terminal terminal, final Product product, final int members, final Random random) {
+    ProxiesRun(final Terminal terminal, final TestDeployment deployment, final int members, final Random random) {
         this.terminal = terminal;
-        this.product = product;
+        this.deployment = deployment;
         this.random = random;
         final Map<String, String> settings = Map.of("gateway.warmup", "0", "journal.segment.length", "4m");
         // It serves the first of two partitions, whose names the holders use.
         final Partition partition = new Partition(0, PartitionModel.COUNT);
         final Addresses addresses = Addresses.local(members, GATEWAY_PORT);
-        gateway = new Gateway(product, new Gateway.Layout("gateway", partition, addresses, true, false, settings));
+        gateway = new Gateway(deployment, new Gateway.Layout("gateway", partition, addresses, true, false, settings));
         proxies = IntStream.range(0, PROXIES)
-                .mapToObj(index -> product.localProxy(index, gateway.channel()))
+                .mapToObj(index -> deployment.localProxy(index, gateway.channel()))
                 .toList();
-        product.supervisor().whileWaiting(javaClients::check);
+        deployment.supervisor().whileWaiting(javaClients::check);
     }
 
     /** Runs the test and adds its counts to a summary. It throws a VIOLATION, after which the servers may still run. */
     void run(final String aeronDirectory, final int faults, final ResultLine summary) {
-        final SupervisedServer sequencer = product.startSequencer(List.of());
+        final SupervisedServer sequencer = deployment.startSequencer(List.of());
         proxies.forEach(SupervisedServer::start);
         gateway.start();
-        product.await("the sequencer to be ready", sequencer::isReady);
+        deployment.await("the sequencer to be ready", sequencer::isReady);
         awaitProxies();
         startClients(ClientConfig.of(aeronDirectory)
-                .withSequencer(Product.SEQUENCER.sequencerEndpoints())
+                .withSequencer(TestDeployment.SEQUENCER.sequencerEndpoints())
                 .withGateway(gateway.channel()));
         for (int i = 0; i < faults; i++) {
             final long takeOvers = coverage.count(Case.TAKE_OVER) + holders.size();
-            product.await("further take-overs", () -> coverage.count(Case.TAKE_OVER) >= takeOvers);
+            deployment.await("further take-overs", () -> coverage.count(Case.TAKE_OVER) >= takeOvers);
             final Fault fault = Fault.values()[i % Fault.values().length];
             terminal.printNotice("fault " + (i + 1) + "/" + faults + ": " + fault);
             inject(fault);
@@ -101,7 +101,7 @@ final class ProxiesRun {
         for (int i = 0; i < EXTRA_FAULTS_MAX && coverage.count(Case.FAILOVER) == 0; i++) {
             inject(Fault.PAUSE);
         }
-        product.await(
+        deployment.await(
                 "each of " + coverage.missing(CASES),
                 () -> coverage.missing(CASES).isEmpty());
         javaClients.stop();
@@ -113,7 +113,7 @@ final class ProxiesRun {
 
     private void startClients(final ClientConfig config) {
         final RemoteHolder.Route route = new RemoteHolder.Route(
-                IntStream.range(0, PROXIES).mapToObj(Product::proxyPort).toList(), REST_MS);
+                IntStream.range(0, PROXIES).mapToObj(TestDeployment::proxyPort).toList(), REST_MS);
         new PartitionModel(0).names("shared-").limit(RESOURCES).forEach(resource -> {
             javaClients.startContender(config, resource);
             holders.addAll(RemoteHolder.pair(resource, remote, coverage, random, route));
@@ -124,7 +124,7 @@ final class ProxiesRun {
     /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
     private void inject(final Fault fault) {
         holders.forEach(holder -> holder.keepAppending(true));
-        final SupervisedServer proxy = product.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
+        final SupervisedServer proxy = deployment.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
         final long failovers = coverage.count(Case.FAILOVER);
         javaClients.recorder().fault(fault + "-" + proxy);
         switch (fault) {
@@ -140,12 +140,12 @@ final class ProxiesRun {
             }
         }
         if (fault != Fault.KILL_GATEWAY) {
-            product.supervisor().awaitAtMost(FAILOVER_MS, () -> coverage.count(Case.FAILOVER) > failovers);
+            deployment.supervisor().awaitAtMost(FAILOVER_MS, () -> coverage.count(Case.FAILOVER) > failovers);
         }
         if (fault == Fault.PAUSE || fault == Fault.LONG_PAUSE) {
             // The proxy wakes up with an old append, while its holder goes on elsewhere or has been replaced.
             holders.forEach(holder -> holder.keepAppending(random.nextBoolean()));
-            product.supervisor().sleep(fault == Fault.PAUSE ? random.nextInt(1_000) : LONG_PAUSE_MS);
+            deployment.supervisor().sleep(fault == Fault.PAUSE ? random.nextInt(1_000) : LONG_PAUSE_MS);
             proxy.resume();
         } else if (fault != Fault.KILL_GATEWAY) {
             proxy.stop(false);
@@ -162,7 +162,7 @@ final class ProxiesRun {
     }
 
     private void awaitProxies() {
-        product.supervisor().start(proxies);
+        deployment.supervisor().start(proxies);
     }
 
     private void check(final ResultLine summary) {
@@ -173,7 +173,7 @@ final class ProxiesRun {
                 .orElseThrow();
         final History history =
                 remote.merge(javaClients.events(), journal);
-        Evidence.saveHistory(history, product.root().resolve("history.txt"));
+        Evidence.saveHistory(history, deployment.root().resolve("history.txt"));
         final FinalCheck check = new FinalCheck(coverage.appendTo(summary, CASES));
         check.history(history, null);
         if (!check.violations().isEmpty()) {

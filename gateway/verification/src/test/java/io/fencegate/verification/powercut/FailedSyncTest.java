@@ -67,7 +67,7 @@ class FailedSyncTest {
     @TempDir
     private static Path directory;
 
-    private static PluggedDisk disk;
+    private static SimulatedDisk disk;
 
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
@@ -75,7 +75,7 @@ class FailedSyncTest {
     static void mount() throws IOException {
         final String obstacle = MountNamespace.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: this machine does not let us mount: " + obstacle);
-        disk = new PluggedDisk(Files.createDirectory(directory.resolve("disk")));
+        disk = new SimulatedDisk(Files.createDirectory(directory.resolve("disk")));
     }
 
     @AfterAll
@@ -105,7 +105,7 @@ class FailedSyncTest {
         }
 
         open(killed).close();
-        disk.plugIn();
+        disk.restorePower();
 
         final JournalReport report = JournalVerifier.verify(killed);
         assertTrue(report.isIntact(), () -> report.violation().toString());
@@ -134,7 +134,7 @@ class FailedSyncTest {
         }
 
         DirectoryCheck.verify(killed.resolve("archive"), killed.resolve("cluster"), killed.resolve("run"));
-        disk.plugIn();
+        disk.restorePower();
 
         for (final Map.Entry<Path, byte[]> file : cached.entrySet()) {
             assertArrayEquals(file.getValue(), Files.readAllBytes(file.getKey()), file.getKey()::toString);

@@ -30,13 +30,13 @@ class WornDiskTest {
                 obstacle == null, () -> "SKIPPED, no disk was worn: this machine does not let us mount: " + obstacle);
         final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
         try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-worn-");
-                PluggedDisk disk = new PluggedDisk(stage.directory());
+                SimulatedDisk disk = new SimulatedDisk(stage.directory());
                 GatewayHost host = new GatewayHost(stage, settings);
                 Workload workload = new Workload(host.aeronDirectory(), host.key(), 1, 16)) {
             host.begin(disk.files().resolve("journal"));
             Await.working(workload::write, () -> host.isReady() && workload.acknowledged() > 0, "an answer");
 
-            disk.wear();
+            disk.failFlushes();
 
             final CommandException ended = assertThrows(
                     CommandException.class,

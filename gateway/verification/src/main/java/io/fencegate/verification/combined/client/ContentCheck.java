@@ -26,7 +26,7 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ import org.agrona.DirectBuffer;
 public final class ContentCheck {
     private static final int POLL_LIMIT = 4096;
 
-    private final Product product;
+    private final TestDeployment deployment;
     private final String aeronDirectory;
     private final Coverage<Count> counts;
 
@@ -54,8 +54,8 @@ public final class ContentCheck {
     public record Range(long positionFirst, long positionLast, long reclaims) {}
 
     /** Creates a check whose clients use the given media driver. */
-    public ContentCheck(final Product product, final String aeronDirectory, final Coverage<Count> counts) {
-        this.product = product;
+    public ContentCheck(final TestDeployment deployment, final String aeronDirectory, final Coverage<Count> counts) {
+        this.deployment = deployment;
         this.counts = counts;
         this.aeronDirectory = aeronDirectory;
     }
@@ -144,7 +144,7 @@ public final class ContentCheck {
                 != gateway.partition().index()) {
             return;
         }
-        product.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses().members(), name, check));
+        deployment.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses().members(), name, check));
     }
 
     private static boolean attempt(final String source, final String name, final Predicate<String> check) {

@@ -6,7 +6,7 @@ import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,16 +20,16 @@ public final class Follower implements AutoCloseable {
     private String refusal = "";
 
     /** Starts to follow from a position. */
-    public Follower(final Product product, final Gateway gateway, final ResourceModel resource, final long from) {
+    public Follower(final TestDeployment deployment, final Gateway gateway, final ResourceModel resource, final long from) {
         this.resource = resource;
         positionFrom = from;
-        invocation = product.start(
+        invocation = deployment.start(
                 "read",
                 resource.name(),
                 List.of("--follow", "--json", "--timeout", "3m"),
                 List.of("--from", from),
                 List.of("--gateway", gateway.channel()),
-                List.of("--dir", product.root().resolve("client")));
+                List.of("--dir", deployment.root().resolve("client")));
     }
 
     /** Returns the resource that it follows. */

@@ -5,7 +5,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -13,14 +13,14 @@ import java.util.function.LongSupplier;
 /** The followers of one partition: one of its busiest resource, and one of a quiet one. Not thread-safe. */
 public final class Followers implements AutoCloseable {
     private final List<Follower> followers = new ArrayList<>();
-    private final Product product;
+    private final TestDeployment deployment;
     private final PartitionModel model;
     private final Coverage<Count> counts;
     private Gateway gateway;
 
     /** Starts no follower yet. */
-    public Followers(final Product product, final PartitionModel model, final Coverage<Count> counts) {
-        this.product = product;
+    public Followers(final TestDeployment deployment, final PartitionModel model, final Coverage<Count> counts) {
+        this.deployment = deployment;
         this.counts = counts;
         this.model = model;
     }
@@ -41,7 +41,7 @@ public final class Followers implements AutoCloseable {
     public void check(final LongSupplier positionFirst) {
         for (int i = 0; i < followers.size(); i++) {
             final Follower follower = followers.get(i);
-            product.await(follower + " to catch up", follower::isCaughtUp);
+            deployment.await(follower + " to catch up", follower::isCaughtUp);
             if (follower.hasEnded()) {
                 follower.checkExit(positionFirst.getAsLong());
                 counts.add(Count.FOLLOWED, follower.checkPrinted());
@@ -60,6 +60,6 @@ public final class Followers implements AutoCloseable {
     }
 
     private Follower start(final ResourceModel resource) {
-        return new Follower(product, gateway, resource, model.positionLast() + 1);
+        return new Follower(deployment, gateway, resource, model.positionLast() + 1);
     }
 }

@@ -13,7 +13,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
@@ -24,20 +24,20 @@ import java.util.function.Predicate;
 public final class TokenProbe {
     private static final Duration TTL_SHORT = Duration.ofSeconds(1);
 
-    private final Product product;
+    private final TestDeployment deployment;
     private final ClientConfig config;
     private final Iterator<String> names;
     private final Coverage<Count> counts;
 
     /** Creates a probe whose clients use the given media driver. */
     public TokenProbe(
-            final Product product,
+            final TestDeployment deployment,
             final String aeronDirectory,
             final PartitionModel model,
             final Coverage<Count> counts) {
-        this.product = product;
+        this.deployment = deployment;
         this.counts = counts;
-        config = ClientConfig.of(aeronDirectory).withSequencer(Product.SEQUENCER.sequencerEndpoints());
+        config = ClientConfig.of(aeronDirectory).withSequencer(TestDeployment.SEQUENCER.sequencerEndpoints());
         names = model.names("probe-").iterator();
     }
 
@@ -118,7 +118,7 @@ public final class TokenProbe {
 
     private <T> T await(final String what, final ClientConfig own, final Function<FencegateClient, Optional<T>> call) {
         try (FencegateClient client = FencegateClient.connectLazily(own)) {
-            return product.supervisor().awaitResult(what, () -> {
+            return deployment.supervisor().awaitResult(what, () -> {
                 try {
                     return call.apply(client);
                 } catch (final NotReachableException electing) {

@@ -2,7 +2,7 @@ package io.fencegate.verification.harness.client;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.harness.load.Payload;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -38,11 +38,11 @@ final class ClientLoops {
 
     /** Pipelines writes under one grant through every fault. */
     void writeSteadily(final RecordedClient client) {
-        final WriteLedger ledger = openForGood(client, STEADY, new Payload(0));
+        final WriteTracker tracker = openForGood(client, STEADY, new Payload(0));
         while (isRunning) {
-            ledger.offer(BATCH);
+            tracker.offer(BATCH);
             client.poll(PACE_MS);
-            if (ledger.isOver()) {
+            if (tracker.isOver()) {
                 throw new IllegalStateException("the only holder of a resource was fenced: resource=" + STEADY);
             }
         }
@@ -59,20 +59,20 @@ final class ClientLoops {
                 continue;
             }
             lastToken = grant.token();
-            final WriteLedger ledger = client.open(grant, payload);
+            final WriteTracker tracker = client.open(grant, payload);
             final long deadlineNs = System.nanoTime() + TURN_NS;
-            while (isRunning && !ledger.isOver() && (System.nanoTime() - deadlineNs < 0 || !ledger.isSettled())) {
-                if (ledger.isOpened() && System.nanoTime() - deadlineNs < 0) {
+            while (isRunning && !tracker.isOver() && (System.nanoTime() - deadlineNs < 0 || !tracker.isSettled())) {
+                if (tracker.isOpened() && System.nanoTime() - deadlineNs < 0) {
                     if (isBlocking) {
-                        ledger.write();
+                        tracker.write();
                     } else {
-                        ledger.offer(BATCH);
+                        tracker.offer(BATCH);
                     }
                 }
                 client.poll(PACE_MS);
             }
-            ledger.close();
-            if (ledger.isFenced()) {
+            tracker.close();
+            if (tracker.isFenced()) {
                 client.openStale(grant);
             }
         }
@@ -97,11 +97,11 @@ final class ClientLoops {
 
     /** Grows a cluster's log quickly while {@link #bulk} asks for it. */
     void writeInBulk(final RecordedClient client) {
-        final WriteLedger ledger = openForGood(client, "bulk", new Payload(BULK_PADDING));
+        final WriteTracker tracker = openForGood(client, "bulk", new Payload(BULK_PADDING));
         int offered = 0;
         while (isRunning) {
             // Without a first record, its fence could be reclaimed during a fault.
-            offered += ledger.offer(bulk == Operation.WRITE ? BULK_BATCH : offered == 0 ? 1 : 0);
+            offered += tracker.offer(bulk == Operation.WRITE ? BULK_BATCH : offered == 0 ? 1 : 0);
             if (bulk == Operation.LEASE) {
                 client.acquireMany(BULK_LEASES);
             }
@@ -110,7 +110,7 @@ final class ClientLoops {
     }
 
     /** Returns null if the clients are stopped first. */
-    private WriteLedger openForGood(final RecordedClient client, final String resource, final Payload payload) {
+    private WriteTracker openForGood(final RecordedClient client, final String resource, final Payload payload) {
         while (isRunning) {
             final Grant grant = client.acquire(resource, LONG_TTL, Duration.ZERO);
             if (grant != null) {

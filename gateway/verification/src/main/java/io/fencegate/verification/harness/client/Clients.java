@@ -5,7 +5,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.History;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class Clients {
     private final Progress progress = new Progress();
     private final ClientLoops loops = new ClientLoops();
     private final List<Thread> threads = new ArrayList<>();
-    private final Queue<WriteLedger> ledgers = new ConcurrentLinkedQueue<>();
+    private final Queue<WriteTracker> trackers = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
 
     /** Starts the threads. */
@@ -57,7 +57,7 @@ public final class Clients {
                 try {
                     loop.accept(client);
                 } finally {
-                    ledgers.addAll(client.ledgers());
+                    trackers.addAll(client.trackers());
                 }
             }
         });
@@ -112,10 +112,10 @@ public final class Clients {
         return recorder;
     }
 
-    /** Stops the threads, and returns the ledgers of all their writers. */
-    public List<WriteLedger> stop() {
+    /** Stops the threads, and returns the trackers of all their writers. */
+    public List<WriteTracker> stop() {
         loops.stop();
         Await.until("the clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
-        return List.copyOf(ledgers);
+        return List.copyOf(trackers);
     }
 }

@@ -15,7 +15,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.harness.load.Payload;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
@@ -29,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client whose calls are recorded. A refusal or a timeout is an outcome; any other failure is thrown. Not thread-safe. */
 public final class RecordedClient {
-    private final List<WriteLedger> ledgers = new ArrayList<>();
+    private final List<WriteTracker> trackers = new ArrayList<>();
     private final PayloadCrc crc = new PayloadCrc();
     private final String name;
     private final FencegateClient client;
@@ -86,15 +86,15 @@ public final class RecordedClient {
         }
     }
 
-    /** Starts to open a grant that has no ledger yet. */
-    public WriteLedger open(final Grant grant, final Payload payload) {
+    /** Starts to open a grant that has no tracker yet. */
+    public WriteTracker open(final Grant grant, final Payload payload) {
         final WriterHistory history = new WriterHistory(recorder, progress, name, grant);
-        final WriteLedger ledger = new WriteLedger(payload, grant, client.openAsync(grant), history);
-        ledgers.add(ledger);
-        return ledger;
+        final WriteTracker tracker = new WriteTracker(payload, grant, client.openAsync(grant), history);
+        trackers.add(tracker);
+        return tracker;
     }
 
-    /** Opens a grant that is known to be fenced, and returns whether it was refused as such. The checkers judge a success. */
+    /** Opens a grant that is known to be fenced, and returns whether it was refused as such. The checkers report a success. */
     public boolean openStale(final Grant grant) {
         try {
             openOrThrow(grant).close();
@@ -150,19 +150,19 @@ public final class RecordedClient {
     /** Runs the duty cycle of the client and of its newest writer for a while. */
     public void poll(final long durationMs) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
-        final WriteLedger ledger = ledgers.isEmpty() ? null : ledgers.get(ledgers.size() - 1);
+        final WriteTracker tracker = trackers.isEmpty() ? null : trackers.get(trackers.size() - 1);
         do {
-            if (client.poll() + (ledger == null ? 0 : ledger.poll()) == 0) {
+            if (client.poll() + (tracker == null ? 0 : tracker.poll()) == 0) {
                 LockSupport.parkNanos(Clients.IDLE_NS);
             }
         } while (System.nanoTime() - deadlineNs < 0);
-        if (ledger != null && ledger.wrong() != null) {
-            throw new IllegalStateException(ledger.wrong());
+        if (tracker != null && tracker.wrong() != null) {
+            throw new IllegalStateException(tracker.wrong());
         }
     }
 
-    List<WriteLedger> ledgers() {
-        return ledgers;
+    List<WriteTracker> trackers() {
+        return trackers;
     }
 
     private EventBuilder event(final EventKind kind, final String resource) {

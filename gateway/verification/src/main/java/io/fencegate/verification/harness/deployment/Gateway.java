@@ -31,7 +31,7 @@ public final class Gateway implements AutoCloseable {
 
     private final List<Member> nodes = new ArrayList<>();
     private final List<String> options;
-    private final Product product;
+    private final TestDeployment deployment;
     private final Partition partition;
     private final boolean usesInit;
     private final Addresses addresses;
@@ -59,15 +59,15 @@ public final class Gateway implements AutoCloseable {
             Map<String, String> settings) {}
 
     /** Mounts empty disks, but starts nothing. */
-    public Gateway(final Product product, final Layout layout) {
-        this.product = product;
+    public Gateway(final TestDeployment deployment, final Layout layout) {
+        this.deployment = deployment;
         usesInit = layout.usesInit();
         partition = layout.partition();
         addresses = layout.addresses();
         options = optionsOf(layout);
         for (int i = 0; i < addresses.size(); i++) {
             final String name = layout.name() + (isReplicated() ? "-member" + i : "");
-            final Disk disk = new Disk(product.root().resolve(name));
+            final Disk disk = new Disk(deployment.root().resolve(name));
             final List<Object> args = new ArrayList<>(List.of("gateway", "--dir", disk.root()));
             if (isReplicated()) {
                 args.addAll(List.of("--node", i));
@@ -78,12 +78,12 @@ public final class Gateway implements AutoCloseable {
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
             final Path directory = isReplicated() ? GatewayDirectory.member(disk.root(), i) : disk.root();
-            final List<String> command = product.serverCommand(args, options);
-            nodes.add(product.supervisor().add(new Member(i, disk, directory, product.logs(), command, floor)));
+            final List<String> command = deployment.serverCommand(args, options);
+            nodes.add(deployment.supervisor().add(new Member(i, disk, directory, deployment.logs(), command, floor)));
         }
         final List<Object> driverArgs =
                 List.of("driver", "--dir", nodes.get(0).disk().root());
-        driver = isReplicated() ? null : product.server(layout.name() + "-driver", driverArgs, options);
+        driver = isReplicated() ? null : deployment.server(layout.name() + "-driver", driverArgs, options);
     }
 
     private List<String> optionsOf(final Layout layout) {
@@ -91,7 +91,7 @@ public final class Gateway implements AutoCloseable {
         settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (usesInit) {
-            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), Product.SEQUENCER.sequencerEndpoints());
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), TestDeployment.SEQUENCER.sequencerEndpoints());
         }
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
@@ -100,7 +100,7 @@ public final class Gateway implements AutoCloseable {
             settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), addresses.endpoint(0, 0));
             settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), addresses.endpoint(0, 1));
         }
-        return product.options(settings);
+        return deployment.options(settings);
     }
 
     /** Returns its share of the names. */
@@ -145,18 +145,18 @@ public final class Gateway implements AutoCloseable {
         // The member that has an imported journal must register it before member 0 asks for a new one.
         down.stream()
                 .sorted(Comparator.comparing(node -> Files.notExists(node.journal())))
-                .forEach(node -> product.run(initArguments(node)));
+                .forEach(node -> deployment.run(initArguments(node)));
         startDriver();
-        product.supervisor().start(nodes);
+        deployment.supervisor().start(nodes);
         for (final Member node : down) {
             final String metrics = addresses.endpoint(node.id(), METRICS_PORT_OFFSET);
-            product.await(node + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
+            deployment.await(node + " to be healthy at " + metrics, () -> MetricsProbe.isHealthy(metrics));
         }
     }
 
     void startDriver() {
         if (driver != null) {
-            product.supervisor().start(List.of(driver));
+            deployment.supervisor().start(List.of(driver));
         }
     }
 

@@ -13,21 +13,21 @@ public final class Refusals {
     private static final Pattern ADVICE =
             Pattern.compile(": (fencegate init .*?|mv .*?)(?: exit=\\d)? *$", Pattern.MULTILINE);
 
-    private final Product product;
+    private final TestDeployment deployment;
     private final Runnable onRefusal;
 
     /** The command that a refusal names for one of a gateway's directories. */
     public record Advice(Gateway gateway, List<String> command) {}
 
     /** Creates an operator, which reports each refusal that names a command. */
-    public Refusals(final Product product, final Runnable onRefusal) {
-        this.product = product;
+    public Refusals(final TestDeployment deployment, final Runnable onRefusal) {
+        this.deployment = deployment;
         this.onRefusal = onRefusal;
     }
 
     /** Runs {@code init}, which must refuse a node's directory. */
     public Advice ofInit(final Gateway gateway, final Member node) {
-        final Invocation init = product.finish(product.start(gateway.initArguments(node)));
+        final Invocation init = deployment.finish(deployment.start(gateway.initArguments(node)));
         if (init.process().exitCode() != ExitCode.REFUSED.code()) {
             throw Checks.violation(init + " did not refuse " + node + ": " + init.out() + " " + init.err());
         }
@@ -42,7 +42,7 @@ public final class Refusals {
             process.tolerate(ExitCode.USAGE);
             process.start();
         }
-        product.await(processes + " to be refused", () -> {
+        deployment.await(processes + " to be refused", () -> {
             processes.stream().filter(SupervisedServer::isReady).findAny().ifPresent(served -> {
                 throw Checks.violation(served + " serves from a directory that is out of date");
             });
@@ -62,7 +62,7 @@ public final class Refusals {
         final SupervisedServer process = gateway.nodes().get(0);
         process.tolerate(ExitCode.USAGE);
         replacement.run();
-        product.await(process + " to stop, because it was replaced", process::isDown);
+        deployment.await(process + " to stop, because it was replaced", process::isDown);
         process.tolerate();
         return require(gateway, process.logOfRun());
     }
@@ -71,7 +71,7 @@ public final class Refusals {
     public void follow(final Advice advice) {
         final List<String> command = advice.command();
         if (command.get(0).equals("fencegate")) {
-            product.run(command.subList(1, command.size()), advice.gateway().options(), Gateway.PATIENTLY);
+            deployment.run(command.subList(1, command.size()), advice.gateway().options(), Gateway.PATIENTLY);
         } else {
             Shell.run(command.toArray(String[]::new));
         }

@@ -40,8 +40,8 @@ public record ComparisonResult(
     }
 
     /** Returns this result with a violation that was found elsewhere. */
-    public ComparisonResult broken(final String words) {
-        return plus(new ComparisonResult(0, 0, 0, 0, 0, 0, 0, words));
+    public ComparisonResult broken(final String problem) {
+        return plus(new ComparisonResult(0, 0, 0, 0, 0, 0, 0, problem));
     }
 
     /** Appends the counts to a line of output, and returns that line. */

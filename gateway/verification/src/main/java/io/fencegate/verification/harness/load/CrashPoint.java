@@ -18,12 +18,12 @@ record CrashPoint(boolean duringStart, double share, long writes, long delayNs, 
     private static final int TAKE_OVERS_MAX = 3;
 
     /** Draws a crash point. */
-    static CrashPoint next(final Random chance) {
-        final boolean duringStart = chance.nextInt(START_EVERY) == 0;
-        final double share = chance.nextDouble();
+    static CrashPoint next(final Random random) {
+        final boolean duringStart = random.nextInt(START_EVERY) == 0;
+        final double share = random.nextDouble();
         // Few or many: each order of magnitude as often.
-        final long writes = (long) Math.pow(2, chance.nextDouble() * WRITES_DOUBLINGS);
-        final long delayNs = chance.nextInt(DELAY_MAX_NS);
-        return new CrashPoint(duringStart, share, writes, delayNs, chance.nextInt(TAKE_OVERS_MAX));
+        final long writes = (long) Math.pow(2, random.nextDouble() * WRITES_DOUBLINGS);
+        final long delayNs = random.nextInt(DELAY_MAX_NS);
+        return new CrashPoint(duringStart, share, writes, delayNs, random.nextInt(TAKE_OVERS_MAX));
     }
 }

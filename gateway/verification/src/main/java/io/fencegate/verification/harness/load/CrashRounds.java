@@ -17,7 +17,7 @@ public final class CrashRounds {
 
     private final GatewayHost host;
     private final Runnable end;
-    private final Random chance;
+    private final Random random;
     private long startNs = START_FIRST_NS;
     private long pendingMost;
     private int endedInStart;
@@ -26,14 +26,14 @@ public final class CrashRounds {
     public CrashRounds(final GatewayHost host, final Runnable end, final long seed) {
         this.end = end;
         this.host = host;
-        chance = new Random(seed);
+        random = new Random(seed);
     }
 
     /** Crashes gateways on one new journal, and requires every acknowledged write to survive. */
     public ComparisonResult survive(final Path directory, final int rounds) {
         try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
             for (int round = 0; round < rounds; round++) {
-                round(directory, workload, CrashPoint.next(chance), end);
+                round(directory, workload, CrashPoint.next(random), end);
             }
             host.begin(directory);
             workload.settle(host);
@@ -58,9 +58,9 @@ public final class CrashRounds {
     public ComparisonResult forget(final Path directory, final int kills) {
         try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
             for (int round = 0; round < kills; round++) {
-                round(directory, workload, CrashPoint.next(chance), host::kill);
+                round(directory, workload, CrashPoint.next(random), host::kill);
             }
-            round(directory, workload, CrashPoint.next(chance), end);
+            round(directory, workload, CrashPoint.next(random), end);
             // The holders are not polled again, so they know only what they knew at the crash.
             host.begin(directory);
             Await.working(() -> 0, host::isReady, "the gateway to be ready");
@@ -85,7 +85,7 @@ public final class CrashRounds {
             for (int turn = point.takeOvers(); turn >= 0; turn--) {
                 awaitWrites(workload, point.writes() / (point.takeOvers() + 1) + 1);
                 if (turn > 0) {
-                    workload.takeOver(chance.nextInt(RESOURCES));
+                    workload.takeOver(random.nextInt(RESOURCES));
                 }
             }
             final long fromNs = System.nanoTime();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares a journal with the ledgers of its writers: each acknowledged write is stored once, in order, at the reported
+ * Compares a journal with the trackers of its writers: each acknowledged write is stored once, in order, at the reported
  * position and with the bytes sent, and no refused write is stored. Not thread-safe.
  */
 public final class JournalComparison {
@@ -21,7 +21,7 @@ public final class JournalComparison {
     private final Map<Long, Integer> indexByToken = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
     private final Map<String, Long> fences = new HashMap<>();
-    private final List<WriteLedger> ledgers;
+    private final List<WriteTracker> trackers;
     private final boolean writesSurvive;
     private final Set<String> shared;
     private final long[] sequences;
@@ -33,13 +33,13 @@ public final class JournalComparison {
     private long fencesLost;
     private String first;
 
-    private JournalComparison(final List<WriteLedger> ledgers, final boolean writesSurvive, final Set<String> shared) {
+    private JournalComparison(final List<WriteTracker> trackers, final boolean writesSurvive, final Set<String> shared) {
         this.shared = shared;
-        this.ledgers = ledgers;
+        this.trackers = trackers;
         this.writesSurvive = writesSurvive;
-        sequences = new long[ledgers.size()];
+        sequences = new long[trackers.size()];
         for (int i = 0; i < sequences.length; i++) {
-            indexByToken.put(ledgers.get(i).grant().token(), i);
+            indexByToken.put(trackers.get(i).grant().token(), i);
         }
     }
 
@@ -49,16 +49,16 @@ public final class JournalComparison {
      * @param writesSurvive whether acknowledged writes must survive the fault; otherwise a lost one is only counted
      */
     public static ComparisonResult of(final Path journal, final Workload workload, final boolean writesSurvive) {
-        return new JournalComparison(workload.ledgers(), writesSurvive, Set.of()).read(journal);
+        return new JournalComparison(workload.trackers(), writesSurvive, Set.of()).read(journal);
     }
 
     /**
-     * Compares the journal of a stopped gateway with ledgers whose acknowledged writes must all have survived.
+     * Compares the journal of a stopped gateway with trackers whose acknowledged writes must all have survived.
      *
-     * @param shared the resources that also have holders without a ledger, whose records the caller checks
+     * @param shared the resources that also have holders without a tracker, whose records the caller checks
      */
-    public static ComparisonResult of(final Path journal, final List<WriteLedger> ledgers, final Set<String> shared) {
-        return new JournalComparison(ledgers, true, shared).read(journal);
+    public static ComparisonResult of(final Path journal, final List<WriteTracker> trackers, final Set<String> shared) {
+        return new JournalComparison(trackers, true, shared).read(journal);
     }
 
     private ComparisonResult read(final Path journal) {
@@ -76,11 +76,11 @@ public final class JournalComparison {
         long acknowledged = 0;
         long inDoubt = 0;
         for (int i = 0; i < sequences.length; i++) {
-            final WriteLedger ledger = ledgers.get(i);
-            acknowledged += ledger.acknowledged();
-            inDoubt += ledger.inDoubt();
-            seekLost(ledger, sequences[i]);
-            seekFence(ledger);
+            final WriteTracker tracker = trackers.get(i);
+            acknowledged += tracker.acknowledged();
+            inDoubt += tracker.inDoubt();
+            findLostWrites(tracker, sequences[i]);
+            findLostFence(tracker);
         }
         return new ComparisonResult(records, acknowledged, lost, repeated, altered, inDoubt, fencesLost, first);
     }
@@ -105,11 +105,11 @@ public final class JournalComparison {
 
     private void onWrite(final RecordView record) {
         final int index = indexByToken.getOrDefault(record.token(), -1);
-        final WriteLedger ledger = index >= 0 ? ledgers.get(index) : null;
-        if (ledger == null && shared.contains(names.getOrDefault(record.handle(), ""))) {
+        final WriteTracker tracker = index >= 0 ? trackers.get(index) : null;
+        if (tracker == null && shared.contains(names.getOrDefault(record.handle(), ""))) {
             return;
         }
-        if (ledger == null || !ledger.grant().resource().equals(names.get(record.handle()))) {
+        if (tracker == null || !tracker.grant().resource().equals(names.get(record.handle()))) {
             altered++;
             violation("a write that nobody offered: " + describe(record));
         } else if (record.sequence() <= sequences[index]) {
@@ -117,7 +117,7 @@ public final class JournalComparison {
             violation("a write stands there twice: " + describe(record));
         } else {
             sequences[index] = record.sequence();
-            final String difference = difference(ledger, record);
+            final String difference = difference(tracker, record);
             if (difference != null) {
                 altered++;
                 violation(difference + ": " + describe(record));
@@ -125,57 +125,57 @@ public final class JournalComparison {
         }
     }
 
-    private String difference(final WriteLedger ledger, final RecordView record) {
-        if (record.sequence() > ledger.sequences()) {
+    private String difference(final WriteTracker tracker, final RecordView record) {
+        if (record.sequence() > tracker.sequences()) {
             return "a sequence that was never offered";
         }
-        final long word = ledger.word(record.sequence());
-        if (word == WriteLedger.REFUSED) {
+        final long outcome = tracker.outcome(record.sequence());
+        if (outcome == WriteTracker.REFUSED) {
             return "a write that was told refused";
         }
         final long number =
-                record.isDeletion() ? WriteLedger.DELETION : ledger.payload().numberOf(record.bytes(), record.token());
-        if (number != ledger.number(record.sequence())) {
+                record.isDeletion() ? WriteTracker.DELETION : tracker.payload().numberOf(record.bytes(), record.token());
+        if (number != tracker.number(record.sequence())) {
             return "not the bytes that were sent";
         }
         // A duplicate of an older record is acknowledged without a position.
-        if (word > 0
-                && (WriteLedger.position(word) != record.position()
-                        || WriteLedger.generation(word) != record.generation())) {
-            return "told otherwise, generation=" + WriteLedger.generation(word) + " position="
-                    + WriteLedger.position(word);
+        if (outcome > 0
+                && (WriteTracker.position(outcome) != record.position()
+                        || WriteTracker.generation(outcome) != record.generation())) {
+            return "told otherwise, generation=" + WriteTracker.generation(outcome) + " position="
+                    + WriteTracker.position(outcome);
         }
         return null;
     }
 
     /** Counts the acknowledged writes after the last sequence that the journal has of a token. */
-    private void seekLost(final WriteLedger ledger, final long sequenceLast) {
-        for (long sequence = sequenceLast + 1; sequence <= ledger.sequences(); sequence++) {
-            if (ledger.word(sequence) >= 0) {
+    private void findLostWrites(final WriteTracker tracker, final long sequenceLast) {
+        for (long sequence = sequenceLast + 1; sequence <= tracker.sequences(); sequence++) {
+            if (tracker.outcome(sequence) >= 0) {
                 lost++;
                 if (writesSurvive) {
-                    violation("an acknowledged write is lost: " + ledger.grant() + " sequence=" + sequence
-                            + " position=" + WriteLedger.position(ledger.word(sequence)));
+                    violation("an acknowledged write is lost: " + tracker.grant() + " sequence=" + sequence
+                            + " position=" + WriteTracker.position(tracker.outcome(sequence)));
                 }
             }
         }
     }
 
-    private void seekFence(final WriteLedger ledger) {
+    private void findLostFence(final WriteTracker tracker) {
         // Only power loss may replace a fence with a token floor above it.
-        final boolean isBelowFloor = !writesSurvive && ledger.grant().token() < floor;
-        if (ledger.isOpened()
+        final boolean isBelowFloor = !writesSurvive && tracker.grant().token() < floor;
+        if (tracker.isOpened()
                 && !isBelowFloor
-                && fences.getOrDefault(ledger.grant().resource(), 0L)
-                        < ledger.grant().token()) {
+                && fences.getOrDefault(tracker.grant().resource(), 0L)
+                        < tracker.grant().token()) {
             fencesLost++;
-            violation("a fence that was told of is lost: " + ledger.grant());
+            violation("a fence that was told of is lost: " + tracker.grant());
         }
     }
 
-    private void violation(final String words) {
+    private void violation(final String problem) {
         if (first == null) {
-            first = words;
+            first = problem;
         }
     }
 

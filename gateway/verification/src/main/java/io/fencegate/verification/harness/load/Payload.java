@@ -27,11 +27,11 @@ public final class Payload {
         final int length = lengthOf(token, number) + padding;
         buffer.putLong(0, number);
         buffer.putLong(Long.BYTES, token);
-        long chance = mix(token, number);
+        long bits = mix(token, number);
         int at = HEAD_LENGTH;
         for (; at + Long.BYTES <= length; at += Long.BYTES) {
-            buffer.putLong(at, chance);
-            chance = chance * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;
+            buffer.putLong(at, bits);
+            bits = bits * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;
         }
         for (; at < length; at++) {
             buffer.putByte(at, (byte) at);
@@ -63,8 +63,8 @@ public final class Payload {
     }
 
     private static int lengthOf(final long token, final long number) {
-        final long chance = mix(number, token) >>> 1;
-        return HEAD_LENGTH + (int) (chance % LONG_EVERY == 0 ? chance % LENGTH_LONG : chance % LENGTH_SPREAD);
+        final long bits = mix(number, token) >>> 1;
+        return HEAD_LENGTH + (int) (bits % LONG_EVERY == 0 ? bits % LENGTH_LONG : bits % LENGTH_SPREAD);
     }
 
     private static long mix(final long one, final long other) {

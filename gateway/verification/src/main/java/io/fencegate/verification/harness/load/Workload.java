@@ -31,7 +31,7 @@ public final class Workload implements AutoCloseable {
     private static final long PAUSE_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final List<FencegateClient> holders = new ArrayList<>();
-    private final List<WriteLedger> ledgers = new ArrayList<>();
+    private final List<WriteTracker> trackers = new ArrayList<>();
     private final Payload payload = new Payload(0);
     private final int[] turns;
     private final Sealer sealer;
@@ -63,7 +63,7 @@ public final class Workload implements AutoCloseable {
         final long token = Token.of(1, serial);
         final long seal = sealer.seal(token, holder.clientId(), bytes, 0, bytes.capacity());
         final Grant grant = new Grant(name, token, holder.clientId(), TTL_MS, seal);
-        ledgers.add(new WriteLedger(payload, grant, holder.openAsync(grant), WriteObserver.NONE));
+        trackers.add(new WriteTracker(payload, grant, holder.openAsync(grant), WriteObserver.NONE));
     }
 
     static String nameOf(final int resource) {
@@ -72,21 +72,21 @@ public final class Workload implements AutoCloseable {
 
     /** Receives outcomes, offers what there is room for, and returns the work done. */
     public int write() {
-        int work = hear();
-        for (final WriteLedger ledger : ledgers) {
-            work += ledger.offer(OFFER_LIMIT);
+        int work = poll();
+        for (final WriteTracker tracker : trackers) {
+            work += tracker.offer(OFFER_LIMIT);
         }
         return work;
     }
 
     /** Receives outcomes, and returns the work done. */
-    public int hear() {
+    public int poll() {
         int work = 0;
         for (final FencegateClient holder : holders) {
             work += holder.poll();
         }
-        for (final WriteLedger ledger : ledgers) {
-            work += ledger.poll();
+        for (final WriteTracker tracker : trackers) {
+            work += tracker.poll();
         }
         return work;
     }
@@ -94,43 +94,43 @@ public final class Workload implements AutoCloseable {
     /** Waits for the outcome of every write, and then stops the gateway. */
     public void settle(final GatewayHost host) {
         Await.working(
-                this::hear,
-                () -> host.isReady() && ledgers.stream().allMatch(WriteLedger::isSettled),
+                this::poll,
+                () -> host.isReady() && trackers.stream().allMatch(WriteTracker::isSettled),
                 "the outcome of every write");
         host.end();
     }
 
     /** Returns whether every open has a response. */
     public boolean isOpen() {
-        return ledgers.stream().allMatch(ledger -> ledger.isOpened() || ledger.isOver());
+        return trackers.stream().allMatch(tracker -> tracker.isOpened() || tracker.isOver());
     }
 
     /** Returns the number of writes that were refused because the disk was full. */
     public long refusedFull() {
-        return ledgers.stream().mapToLong(WriteLedger::refusedFull).sum();
+        return trackers.stream().mapToLong(WriteTracker::refusedFull).sum();
     }
 
     /** Returns the number of acknowledged writes. */
     public long acknowledged() {
-        return ledgers.stream().mapToLong(WriteLedger::acknowledged).sum();
+        return trackers.stream().mapToLong(WriteTracker::acknowledged).sum();
     }
 
     /** Returns the number of writes in flight. */
     public long pending() {
-        return ledgers.stream().mapToLong(WriteLedger::pending).sum();
+        return trackers.stream().mapToLong(WriteTracker::pending).sum();
     }
 
     /** Returns what the client library has reported that must not happen, or null. */
     public String wrong() {
-        return ledgers.stream()
-                .map(WriteLedger::wrong)
+        return trackers.stream()
+                .map(WriteTracker::wrong)
                 .filter(report -> report != null)
                 .findFirst()
                 .orElse(null);
     }
 
-    List<WriteLedger> ledgers() {
-        return ledgers;
+    List<WriteTracker> trackers() {
+        return trackers;
     }
 
     @Override

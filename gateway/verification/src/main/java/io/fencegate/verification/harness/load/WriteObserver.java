@@ -4,7 +4,7 @@ import io.fencegate.client.WriteListener;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
-/** Follows the writes of a {@link WriteLedger}: each is reported when it is made, and again with its outcome. */
+/** Follows the writes of a {@link WriteTracker}: each is reported when it is made, and again with its outcome. */
 public interface WriteObserver extends WriteListener {
     /** Ignores everything. */
     WriteObserver NONE = new WriteObserver() {};

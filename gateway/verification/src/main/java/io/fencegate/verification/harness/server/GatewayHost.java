@@ -39,24 +39,24 @@ public final class GatewayHost implements AutoCloseable {
     /** A gateway that lives for a second is gone before the optimising compiler has paid. */
     private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
-    private final LocalDeployment stage;
+    private final LocalDeployment processes;
     private final MediaDriver driver;
     private final MappedByteBuffer driverFile;
     private final SealKey key;
     private final SupervisedServer gateway;
     private final List<String> settings = new ArrayList<>();
     private final List<String> flags = new ArrayList<>(ChildProcess.flags());
-    private final Set<Long> strangers = new HashSet<>();
+    private final Set<Long> otherClients = new HashSet<>();
     private final Set<Path> served = new HashSet<>();
     private Path journalNow;
     private ChildProcess standby;
 
     /** Starts the media driver. The gateways get the settings, each as {@code name=value}. */
-    public GatewayHost(final LocalDeployment stage, final List<String> settings) {
-        this.stage = stage;
-        gateway = new SupervisedServer("gateway", stage.directory().resolve("log"), this::takeStandby);
+    public GatewayHost(final LocalDeployment processes, final List<String> settings) {
+        this.processes = processes;
+        gateway = new SupervisedServer("gateway", processes.directory().resolve("log"), this::takeStandby);
         flags.add(QUICK_COMPILER_ONLY);
-        final Path keyFile = DataDirectory.sealKey(stage.directory());
+        final Path keyFile = DataDirectory.sealKey(processes.directory());
         key = SealKeyFile.create(keyFile);
         this.settings.addAll(settings);
         this.settings.add(Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + SEGMENT_LENGTH);
@@ -77,11 +77,11 @@ public final class GatewayHost implements AutoCloseable {
 
     /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */
     public void hasten(final Path journal) {
-        final Path classData = stage.directory().resolve("gateway.jsa");
+        final Path classData = processes.directory().resolve("gateway.jsa");
         flags.add("-XX:ArchiveClassesAtExit=" + classData);
         begin(journal, StandbyGateway.REHEARSAL);
         Await.system(() -> !gateway.isAlive(), "the end of a rehearsal");
-        bury();
+        closeDriverClient();
         flags.remove(flags.size() - 1);
         flags.add("-XX:SharedArchiveFile=" + classData);
     }
@@ -90,9 +90,9 @@ public final class GatewayHost implements AutoCloseable {
     public void standBy() {
         if (standby == null) {
             final List<String> main = new ArrayList<>(
-                    List.of(StandbyGateway.class.getName(), stage.directory().toString(), aeronDirectory()));
+                    List.of(StandbyGateway.class.getName(), processes.directory().toString(), aeronDirectory()));
             main.addAll(settings);
-            standby = stage.launchWorker("gateway", flags, main);
+            standby = processes.launchWorker("gateway", flags, main);
         }
     }
 
@@ -101,17 +101,17 @@ public final class GatewayHost implements AutoCloseable {
         begin(journal, served.contains(journal) ? StandbyGateway.OLD : StandbyGateway.NEW);
     }
 
-    private void begin(final Path journal, final String word) {
+    private void begin(final Path journal, final String command) {
         gateway.start();
         journalNow = journal;
-        gateway.process().send(word + journal);
+        gateway.process().send(command + journal);
     }
 
     private ChildProcess takeStandby() {
         standBy();
         final ChildProcess process = standby;
         process.await(STANDBY_TIMEOUT_MS);
-        strangers.addAll(connected());
+        otherClients.addAll(connected());
         standby = null;
         return process;
     }
@@ -138,24 +138,24 @@ public final class GatewayHost implements AutoCloseable {
     /** Sends SIGKILL. */
     public void kill() {
         gateway.kill();
-        bury();
+        closeDriverClient();
     }
 
     /** Sends SIGTERM, and waits for the exit. */
     public void end() {
         gateway.process().close();
-        bury();
+        closeDriverClient();
     }
 
     /**
      * Closes the dead gateway's client at the media driver. The driver would notice only after ten seconds, and until then
      * the next gateway could accept no connection.
      */
-    private void bury() {
+    private void closeDriverClient() {
         final ManyToOneRingBuffer commands =
                 new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(driverFile, metaData()));
         for (final long client : connected()) {
-            if (!strangers.contains(client)) {
+            if (!otherClients.contains(client)) {
                 new DriverProxy(commands, client).clientClose();
             }
         }

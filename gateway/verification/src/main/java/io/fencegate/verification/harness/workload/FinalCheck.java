@@ -11,7 +11,7 @@ import io.fencegate.verification.checker.grant.Forgery;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.JournalComparison;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import io.fencegate.verification.history.History;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,11 +80,11 @@ public final class FinalCheck {
     }
 
     /** Looks up every acknowledged write in every journal, and compares the journals with each other. */
-    void journals(final Map<String, Path> journals, final List<WriteLedger> ledgers, final Set<String> shared) {
+    void journals(final Map<String, Path> journals, final List<WriteTracker> trackers, final Set<String> shared) {
         final Map<String, JournalHash> digests = new TreeMap<>();
         ComparisonResult worst = null;
         for (final String member : journals.keySet()) {
-            final ComparisonResult result = JournalComparison.of(journals.get(member), ledgers, shared);
+            final ComparisonResult result = JournalComparison.of(journals.get(member), trackers, shared);
             if (!result.isKept()) {
                 violations.add(member + ": " + result.first());
             }

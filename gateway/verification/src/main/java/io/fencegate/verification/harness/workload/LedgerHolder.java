@@ -40,14 +40,14 @@ final class LedgerHolder implements LogState {
 
     private final RemoteHistory.Client name;
     private final RecordedClient client;
-    private final LogWorkload workload;
+    private final ClusterWorkload workload;
     private final Random random;
     private PolledLog log;
     private long digest;
     private long snapshotPrevious;
     private int tenures;
 
-    LedgerHolder(final String actor, final RecordedClient client, final LogWorkload workload, final Random random) {
+    LedgerHolder(final String actor, final RecordedClient client, final ClusterWorkload workload, final Random random) {
         name = new RemoteHistory.Client(actor, RESOURCE);
         this.client = client;
         this.workload = workload;
@@ -61,7 +61,7 @@ final class LedgerHolder implements LogState {
 
     void run(final BooleanSupplier isRunning) {
         log = client.log(RESOURCE, this);
-        final LeaseTurns turns = new LeaseTurns(() -> client.acquire(RESOURCE, TTL, Duration.ZERO), client::release);
+        final LeaseCycle turns = new LeaseCycle(() -> client.acquire(RESOURCE, TTL, Duration.ZERO), client::release);
         while (isRunning.getAsBoolean()) {
             turns.take(this::hold);
             for (int i = 0; i < 4; i++) {

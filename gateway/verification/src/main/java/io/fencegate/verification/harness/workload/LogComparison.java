@@ -22,7 +22,7 @@ final class LogComparison {
     private final Map<String, NavigableMap<Long, Long>> trimsByToken = new HashMap<>();
     private final NavigableMap<Long, Long> digestsByToken = new TreeMap<>();
     private final Set<RemoteHistory.Write> sent;
-    private final Set<Long> tokensOfLedgers;
+    private final Set<Long> trackedTokens;
     private final List<String> violations = new ArrayList<>();
     private long offset;
     private long digest;
@@ -33,9 +33,9 @@ final class LogComparison {
      *
      * @param tokensOfLedgers those whose records {@code JournalComparison} checks
      */
-    LogComparison(final Set<RemoteHistory.Write> sent, final Set<Long> tokensOfLedgers) {
+    LogComparison(final Set<RemoteHistory.Write> sent, final Set<Long> trackedTokens) {
         this.sent = sent;
-        this.tokensOfLedgers = tokensOfLedgers;
+        this.trackedTokens = trackedTokens;
     }
 
     void read(final Path journal) {
@@ -74,7 +74,7 @@ final class LogComparison {
 
     void onWrite(final RemoteHistory.Write write, final boolean isChunk) {
         final boolean isLedger = LedgerHolder.RESOURCE.equals(write.resource());
-        if (!(isLedger && isChunk) && !tokensOfLedgers.contains(write.token()) && !sent.contains(write)) {
+        if (!(isLedger && isChunk) && !trackedTokens.contains(write.token()) && !sent.contains(write)) {
             violations.add("the journal holds a write that nobody sent: " + write);
         }
         if (isLedger) {

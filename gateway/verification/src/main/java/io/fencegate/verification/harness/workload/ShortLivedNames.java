@@ -4,7 +4,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.client.RecordedClient;
 import io.fencegate.verification.harness.load.Payload;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * and deletes every other name, and first tries one of the name's earlier grants. Confined to its client's thread.
  */
 final class ShortLivedNames {
-    private static final int NAMES = LogWorkload.FENCES + 2;
+    private static final int NAMES = ClusterWorkload.FENCES + 2;
     private static final Duration TTL = Duration.ofMillis(500);
     private static final long PACE_MS = 150;
 
@@ -31,8 +31,8 @@ final class ShortLivedNames {
     }
 
     void run(final BooleanSupplier isRunning) {
-        final List<LeaseTurns> names = IntStream.range(0, NAMES)
-                .mapToObj(i -> new LeaseTurns(() -> client.acquire("job-" + i, TTL, Duration.ZERO), client::release))
+        final List<LeaseCycle> names = IntStream.range(0, NAMES)
+                .mapToObj(i -> new LeaseCycle(() -> client.acquire("job-" + i, TTL, Duration.ZERO), client::release))
                 .toList();
         for (int turn = 0; isRunning.getAsBoolean(); turn++) {
             final int index = turn % NAMES;
@@ -50,16 +50,16 @@ final class ShortLivedNames {
     }
 
     private void hold(final Grant grant, final boolean writes, final BooleanSupplier isRunning) {
-        final WriteLedger ledger = client.open(grant, payload);
-        while (isRunning.getAsBoolean() && !ledger.isSettled()) {
+        final WriteTracker tracker = client.open(grant, payload);
+        while (isRunning.getAsBoolean() && !tracker.isSettled()) {
             client.poll(0);
         }
-        if (writes && ledger.isOpened() && !ledger.isOver()) {
-            ledger.write();
-            if (!ledger.isOver() && ledger.delete()) {
+        if (writes && tracker.isOpened() && !tracker.isOver()) {
+            tracker.write();
+            if (!tracker.isOver() && tracker.delete()) {
                 coverage.add(Case.DELETION);
             }
         }
-        ledger.close();
+        tracker.close();
     }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  *
  * <p>Not thread-safe.
  */
-final class PluggedDisk implements AutoCloseable {
+final class SimulatedDisk implements AutoCloseable {
     private static final long LENGTH = 1L << 30;
 
     private final Path server;
@@ -29,13 +29,13 @@ final class PluggedDisk implements AutoCloseable {
     private final Process process;
 
     /** Switches it on, and mounts an empty file system below an empty directory. */
-    PluggedDisk(final Path directory) {
+    SimulatedDisk(final Path directory) {
         server = directory.resolve("server");
         files = directory.resolve("files");
         final Path store = directory.resolve("store");
         try {
-            for (final Path folder : List.of(server, files, store)) {
-                Files.createDirectory(folder);
+            for (final Path each : List.of(server, files, store)) {
+                Files.createDirectory(each);
             }
             Shell.run("mount", "-t", "tmpfs", "store", store.toString());
             process = serve(store);
@@ -73,29 +73,29 @@ final class PluggedDisk implements AutoCloseable {
     }
 
     /** Cuts the power. The seed determines which of the cached sectors are stored. */
-    void pull(final long seed) {
-        order(Long.toString(seed));
+    void cutPower(final long seed) {
+        send(Long.toString(seed));
     }
 
     /** Fails every flush from now on with an I/O error. */
-    void wear() {
-        order(DiskServer.WORN);
+    void failFlushes() {
+        send(DiskServer.WORN);
     }
 
     /** Fails each write that contains these bytes. The file system's own writes succeed, so it stays writable. */
     void refuse(final byte[] pattern) {
-        order(DiskServer.REFUSE + HexFormat.of().formatHex(pattern));
+        send(DiskServer.REFUSE + HexFormat.of().formatHex(pattern));
     }
 
     /** Ends {@link #refuse}, and keeps the page cache. */
     void recover() {
-        order(DiskServer.ON);
+        send(DiskServer.ON);
     }
 
     /** Restores the power once nobody uses the file system, and mounts it again. ext4 then replays its journal. */
-    void plugIn() {
+    void restorePower() {
         Await.system(() -> Shell.tryRun("umount", files.toString()), "the file system to unmount");
-        order(DiskServer.ON);
+        send(DiskServer.ON);
         mount();
     }
 
@@ -107,9 +107,9 @@ final class PluggedDisk implements AutoCloseable {
         return server.resolve("disk").toString();
     }
 
-    private void order(final String order) {
+    private void send(final String command) {
         try {
-            Files.writeString(server.resolve("power"), order);
+            Files.writeString(server.resolve("power"), command);
         } catch (final IOException failed) {
             throw new CommandException(
                     ExitCode.IMPOSSIBLE, "cannot switch the simulated disk's power: " + failed.getMessage());

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The turns of a workload client whose releases can get lost. */
-class LeaseTurnsTest {
+class LeaseCycleTest {
     @Test
     void aGrantWhoseReleaseWasLostIsReleasedAgainAndNotUsedTwice() {
         final Grant first = new Grant("orders", Token.of(1, 1), 7, 1000, 99);
@@ -21,7 +21,7 @@ class LeaseTurnsTest {
                 Arrays.asList(first, null, renewed, second).iterator();
         final List<Grant> used = new ArrayList<>();
         final List<Grant> released = new ArrayList<>();
-        final LeaseTurns turns = new LeaseTurns(acquired::next, released::add);
+        final LeaseCycle turns = new LeaseCycle(acquired::next, released::add);
 
         while (acquired.hasNext()) {
             turns.take(used::add);

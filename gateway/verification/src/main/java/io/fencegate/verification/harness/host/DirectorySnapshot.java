@@ -4,13 +4,13 @@ import io.fencegate.verification.harness.Shell;
 import java.nio.file.Path;
 
 /** An earlier state of a server's directory, which is kept beside it. Not thread-safe. */
-public final class Snapshot {
+public final class DirectorySnapshot {
     private final String directory;
     private final String contents;
     private final String inodes;
 
     /** Copies a directory that nobody writes to. */
-    public Snapshot(final Path directory) {
+    public DirectorySnapshot(final Path directory) {
         this.directory = directory.toString();
         contents = directory + ".snapshot";
         inodes = directory + ".inodes";

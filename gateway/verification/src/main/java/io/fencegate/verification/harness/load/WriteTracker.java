@@ -18,7 +18,7 @@ import org.agrona.collections.LongArrayList;
 /**
  * Writes under one grant, and records the outcome of each write for {@link JournalComparison}. Not thread-safe.
  */
-public final class WriteLedger implements WriteListener {
+public final class WriteTracker implements WriteListener {
     /** The outcome of a refused write, which must not be in the journal. */
     static final long REFUSED = -1;
 
@@ -28,7 +28,7 @@ public final class WriteLedger implements WriteListener {
     /** Stands for the number of a payload where the write is a deletion. */
     static final long DELETION = -1;
 
-    private static final int TELL_LIMIT = 1_024;
+    private static final int POLL_LIMIT = 1_024;
     private static final int POSITION_BITS = 40;
     private static final long POSITION_MASK = (1L << POSITION_BITS) - 1;
 
@@ -36,8 +36,8 @@ public final class WriteLedger implements WriteListener {
     private final Grant grant;
     private final WriteObserver observer;
     private final LongArrayList numbers = new LongArrayList();
-    private final LongArrayList words = new LongArrayList();
-    /** Null once it is closed, because a long run keeps thousands of ledgers. */
+    private final LongArrayList outcomes = new LongArrayList();
+    /** Null once it is closed, because a long run keeps thousands of trackers. */
     private FencedWriter writer;
 
     private long numberLast;
@@ -49,8 +49,8 @@ public final class WriteLedger implements WriteListener {
     private boolean isFenced;
     private String wrong;
 
-    /** Creates an empty ledger for a writer that is opening. */
-    public WriteLedger(
+    /** Creates an empty tracker for a writer that is opening. */
+    public WriteTracker(
             final Payload payload, final Grant grant, final FencedWriter writer, final WriteObserver observer) {
         this.observer = observer;
         this.payload = payload;
@@ -125,10 +125,10 @@ public final class WriteLedger implements WriteListener {
     private void note(final long sequence, final long number) {
         while (numbers.size() < sequence) {
             numbers.addLong(0);
-            words.addLong(IN_DOUBT);
+            outcomes.addLong(IN_DOUBT);
         }
         numbers.setLong((int) sequence - 1, number);
-        words.setLong((int) sequence - 1, IN_DOUBT);
+        outcomes.setLong((int) sequence - 1, IN_DOUBT);
     }
 
     /** Receives outcomes, and returns the work done. */
@@ -136,7 +136,7 @@ public final class WriteLedger implements WriteListener {
         if (isOver) {
             return 0;
         }
-        final int work = writer.poll(this, TELL_LIMIT);
+        final int work = writer.poll(this, POLL_LIMIT);
         if (isOver) {
             // The next writer needs the memory of its window.
             close();
@@ -148,7 +148,7 @@ public final class WriteLedger implements WriteListener {
     public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
         observer.onAccepted(sequence, verdict, generation, position);
         acknowledged++;
-        words.setLong((int) sequence - 1, generation << POSITION_BITS | position);
+        outcomes.setLong((int) sequence - 1, generation << POSITION_BITS | position);
     }
 
     @Override
@@ -160,7 +160,7 @@ public final class WriteLedger implements WriteListener {
             final long sequenceExpected) {
         observer.onRefused(sequence, verdict, fenceToken, fenceClientId, sequenceExpected);
         refusedFull += verdict == Verdict.STORAGE_FULL ? 1 : 0;
-        words.setLong((int) sequence - 1, REFUSED);
+        outcomes.setLong((int) sequence - 1, REFUSED);
     }
 
     @Override
@@ -249,12 +249,12 @@ public final class WriteLedger implements WriteListener {
 
     /** Returns the highest sequence that was offered, or 0. */
     int sequences() {
-        return words.size();
+        return outcomes.size();
     }
 
     /** Returns {@link #REFUSED}, {@link #IN_DOUBT}, or the generation and position of an acknowledged write. */
-    long word(final long sequence) {
-        return words.getLong((int) sequence - 1);
+    long outcome(final long sequence) {
+        return outcomes.getLong((int) sequence - 1);
     }
 
     /** Returns the number of the payload that was last offered with a sequence. */
@@ -262,11 +262,11 @@ public final class WriteLedger implements WriteListener {
         return numbers.getLong((int) sequence - 1);
     }
 
-    static long position(final long word) {
-        return word & POSITION_MASK;
+    static long position(final long outcome) {
+        return outcome & POSITION_MASK;
     }
 
-    static long generation(final long word) {
-        return word >>> POSITION_BITS;
+    static long generation(final long outcome) {
+        return outcome >>> POSITION_BITS;
     }
 }

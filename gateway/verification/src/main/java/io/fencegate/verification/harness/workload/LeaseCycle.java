@@ -5,13 +5,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Acquires, uses and releases one lease repeatedly, and uses each token only once. Not thread-safe. */
-final class LeaseTurns {
+final class LeaseCycle {
     private final Supplier<Grant> acquire;
     private final Consumer<Grant> release;
     private long lastToken;
 
     /** Takes an acquire call that returns null if there is no grant, and a release call that may have no effect. */
-    LeaseTurns(final Supplier<Grant> acquire, final Consumer<Grant> release) {
+    LeaseCycle(final Supplier<Grant> acquire, final Consumer<Grant> release) {
         this.acquire = acquire;
         this.release = release;
     }

@@ -6,7 +6,7 @@ import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
-import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.harness.load.WriteTracker;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.history.History;
 import java.nio.file.Path;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  * The clients of a replicated deployment, in {@code chaos network} and {@code chaos chart}: writers and a reader, and
  * clients that use logs, short-lived names and the proxy. One thread controls it, and its clients' threads report to it.
  */
-public final class LogWorkload {
+public final class ClusterWorkload {
     /** The gateway's {@code fences.capacity}, at which short-lived names cause reclaims within seconds. */
     public static final int FENCES = 24;
     /** The resource of the remote holders. */
     private static final String SHARED = "shared";
-    /** The resources that have holders without a {@code WriteLedger}. */
+    /** The resources that have holders without a {@code WriteTracker}. */
     private static final Set<String> LOGS = Set.of(SHARED, LedgerHolder.RESOURCE);
 
     /** There is only one proxy to fail over to. */
@@ -47,11 +47,11 @@ public final class LogWorkload {
     private final Clients clients = new Clients();
     private final RemoteHistory history = new RemoteHistory(clients.recorder());
     private final Supervisor supervisor;
-    private List<WriteLedger> ledgers = List.of();
+    private List<WriteTracker> trackers = List.of();
     private Trims sharedTrims;
 
     /** Creates a stopped workload. From now on, a client's failure ends the supervisor's waits. */
-    public LogWorkload(final Supervisor supervisor) {
+    public ClusterWorkload(final Supervisor supervisor) {
         this.supervisor = supervisor;
         supervisor.whileWaiting(clients::check);
         mark();
@@ -96,7 +96,7 @@ public final class LogWorkload {
     /** Stops the clients, once they have met every case that the checks require. */
     public void finish() {
         supervisor.awaitEach("the workload", () -> coverage.missing(REQUIRED));
-        ledgers = clients.stop();
+        trackers = clients.stop();
         clients.check();
     }
 
@@ -121,7 +121,7 @@ public final class LogWorkload {
         final FinalCheck check = new FinalCheck(summary);
         // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves it out.
         check.history(calls, clients.history(journal, name -> !name.equals(SHARED)));
-        check.journals(journals, ledgers, LOGS);
+        check.journals(journals, trackers, LOGS);
         check.destroyedJournals(destroyed, journal);
         return Stream.concat(check.violations().stream(), compare(journal, summary).stream())
                 .toList();
@@ -131,7 +131,7 @@ public final class LogWorkload {
     private List<String> compare(final Path journal, final ResultLine summary) {
         final LogComparison comparison = new LogComparison(
                 history.sent(),
-                ledgers.stream().map(ledger -> ledger.grant().token()).collect(Collectors.toSet()));
+                trackers.stream().map(tracker -> tracker.grant().token()).collect(Collectors.toSet()));
         comparison.read(journal);
         comparison.checkTrims(SHARED, sharedTrims);
         comparison.checkTrims(LedgerHolder.RESOURCE, ledgerTrims);

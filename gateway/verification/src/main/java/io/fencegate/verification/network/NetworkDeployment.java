@@ -9,7 +9,7 @@ import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.Product;
+import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * Both clusters on their hosts, whose numbers are the members' IDs. Nothing needs cleaning up: processes, links and files
  * all end with the caller's private PID, network and mount namespaces. Not thread-safe.
  */
-final class Deployment {
+final class NetworkDeployment {
     /** The proxy's TCP port on the clients' loopback interface. */
     static final int PROXY_PORT = 7379;
 
@@ -45,7 +45,7 @@ final class Deployment {
     private final Addresses gateway;
     private final Network network;
     private final Installation installation;
-    private final Product product;
+    private final TestDeployment deployment;
     private final SupervisedServer proxy;
     private final SupervisedServer driver;
 
@@ -65,13 +65,13 @@ final class Deployment {
      * @param size the number of hosts
      * @param settings further settings of all members, by name
      */
-    Deployment(final int size, final Platform platform, final Map<String, String> settings) {
+    NetworkDeployment(final int size, final Platform platform, final Map<String, String> settings) {
         this.platform = platform;
         sequencer = Service.SEQUENCER.addresses(size);
         gateway = Service.GATEWAY.addresses(size);
         network = new Network(size, platform.hasTunnels());
         installation = new Installation(ROOT.resolve("product"), Installation.checkout(), platform.installation());
-        product = new Product(installation, ROOT, false);
+        deployment = new TestDeployment(installation, ROOT, false);
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));
         }
@@ -83,8 +83,8 @@ final class Deployment {
                     service,
                     new ServerCluster<>(service.toString(), members, host -> aeronDirectory(service.toString() + host)));
         }
-        proxy = product.proxy("proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
-        driver = product.server(DRIVER, "driver", directories(DRIVER));
+        proxy = deployment.proxy("proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
+        driver = deployment.server(DRIVER, "driver", directories(DRIVER));
     }
 
     private List<String> options(final Service service, final Map<String, String> overrides) {
@@ -98,7 +98,7 @@ final class Deployment {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
         }
         settings.putAll(overrides);
-        return product.options(settings);
+        return deployment.options(settings);
     }
 
     private Member member(final Service service, final int host, final List<String> options) {
@@ -122,7 +122,7 @@ final class Deployment {
         command.addAll(options);
         final Disk disk = new Disk(ROOT.resolve(name), platform.images());
         final Path directory = disk.root().resolve(service + "/node" + host);
-        return supervisor().add(new Member(host, disk, directory, product.logs(), command, List.of()));
+        return supervisor().add(new Member(host, disk, directory, deployment.logs(), command, List.of()));
     }
 
     /** Creates a server's directory for shared memory, and returns the options that name it and the data directory. */
@@ -161,11 +161,11 @@ final class Deployment {
                         + cluster.status(member.id()));
             }
         }
-        Evidence.dumpThreads(members(), product.logs());
+        Evidence.dumpThreads(members(), deployment.logs());
     }
 
     Supervisor supervisor() {
-        return product.supervisor();
+        return deployment.supervisor();
     }
 
     /** Returns the media driver of the Java clients. */
