@@ -1,7 +1,7 @@
 package io.fencegate.verification;
 
 import io.fencegate.testsupport.Jvm;
-import io.fencegate.verification.network.host.ClassData;
+import io.fencegate.verification.harness.host.ClassData;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
