@@ -15,14 +15,14 @@ class FailureReportTest {
     void theReportHasTheSeedTheShrunkListAndATimeline() {
         final BiFunction<Long, String, List<String>> patched = MutantsTest.probe(new PatchedClasses(FAULT.patches()));
         long seed = FAULT.from();
-        while (!patched.apply(seed, Probe.CHECK).contains(FAULT.property())) {
+        while (!patched.apply(seed, FAULT.ask(Probe.CHECK)).contains(FAULT.property())) {
             seed++;
         }
 
-        final List<String> response = patched.apply(seed, Probe.SHRINK);
+        final List<String> response = patched.apply(seed, FAULT.ask(Probe.SHRINK));
         final int whole = Integer.parseInt(response.get(2));
         final int shrunk = Integer.parseInt(response.get(3));
-        final List<String> report = patched.apply(seed, Probe.REPORT);
+        final List<String> report = patched.apply(seed, FAULT.ask(Probe.REPORT));
         final long stimuli =
                 report.stream().filter(line -> line.contains(" who=")).count();
 

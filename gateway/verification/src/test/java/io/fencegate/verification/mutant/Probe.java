@@ -1,9 +1,6 @@
 package io.fencegate.verification.mutant;
 
-import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
-import io.fencegate.verification.simulator.plan.Plan;
-import io.fencegate.verification.simulator.plan.ReplicatedPlans;
-import io.fencegate.verification.simulator.plan.RollbackPlans;
+import io.fencegate.verification.simulator.plan.SimulationMode;
 import io.fencegate.verification.simulator.seeds.CheckedRun;
 import io.fencegate.verification.simulator.seeds.FailureReport;
 import io.fencegate.verification.simulator.seeds.Shrinker;
@@ -24,26 +21,22 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
     /** Tells what people are told. */
     static final String REPORT = "report";
 
-    /** Precedes a question about a replicated gateway. */
-    static final String REPLICATED = "replicated ";
-
-    /** Precedes a question about a gateway that checks in. */
-    static final String ROLLBACKS = "rollbacks ";
-
     private static final int SHRINK_RUNS_MAX = 40;
 
     /** Made by name, in a loader of its own. */
     public Probe() {}
 
     @Override
-    public List<String> apply(final Long seed, final String question) {
-        final CheckedRun checked = CheckedRun.of(planOf(seed, question));
+    public List<String> apply(final Long seed, final String request) {
+        final String[] words = request.split(" ");
+        final String question = words[1];
+        final CheckedRun checked = CheckedRun.of(SimulationMode.valueOf(words[0]).plan(seed));
         if (checked.failure() == null) {
             return List.of();
         }
         final String property = checked.failure().property();
         final String sentence = checked.failure().sentence();
-        return switch (question.replace(REPLICATED, "").replace(ROLLBACKS, "")) {
+        return switch (question) {
             case CHECK -> List.of(property, sentence);
             case REPORT -> FailureReport.of(checked);
             case SHRINK -> {
@@ -57,13 +50,6 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
             }
             default -> throw new IllegalArgumentException("question=" + question);
         };
-    }
-
-    private static Plan planOf(final long seed, final String question) {
-        if (question.contains(ROLLBACKS)) {
-            return question.startsWith(REPLICATED) ? MemberRollbackPlans.of(seed) : RollbackPlans.of(seed);
-        }
-        return question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }
 
     private static String length(final CheckedRun checked) {

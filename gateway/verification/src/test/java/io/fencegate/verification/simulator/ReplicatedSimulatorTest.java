@@ -1,5 +1,8 @@
 package io.fencegate.verification.simulator;
 
+import static io.fencegate.verification.simulator.SeedAssertions.assertCovered;
+import static io.fencegate.verification.simulator.SeedAssertions.assertDeterministic;
+import static io.fencegate.verification.simulator.SeedAssertions.assertSeedsPass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -10,9 +13,9 @@ import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.ReplicatedPlans;
+import io.fencegate.verification.simulator.plan.SimulationMode;
 import io.fencegate.verification.simulator.seeds.CheckedRun;
-import io.fencegate.verification.simulator.seeds.FailureReport;
-import io.fencegate.verification.simulator.seeds.SeedRun;
+import io.fencegate.verification.simulator.seeds.SeedTotals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("system")
 class ReplicatedSimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 300;
-    private static final long TIME_MAX_MS = 240_000;
 
     /** About one seed in 400 lets a member rejoin an old leader, and the short form must include one. */
     private static final long FIRST_SEED = 201;
@@ -32,23 +34,12 @@ class ReplicatedSimulatorTest {
     @Test
     @Timeout(300)
     void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
-        final SeedRun run = new SeedRun(ReplicatedPlans::of, FIRST_SEED, SEEDS);
-        run.start(Runtime.getRuntime().availableProcessors());
+        final SeedTotals totals = assertSeedsPass(SimulationMode.REPLICATED, FIRST_SEED, SEEDS);
 
-        assertTrue(
-                run.await(TIME_MAX_MS),
-                () -> "seeds run in time: " + run.totals().seeds());
-        assertNull(run.broken(), () -> String.join("\n", FailureReport.of(run.broken())));
-        assertEquals(SEEDS, run.totals().seeds());
-        for (final Property property : Property.values()) {
-            assertNotEquals(0, run.totals().checked(property), () -> "never checked: " + property);
-        }
-        final Set<FaultKind> expected = FaultKind.of(true);
+        final Set<FaultKind> expected = SimulationMode.REPLICATED.faultKinds();
         // Fewer than one seed in a thousand reaches it; Replication.tla covers it.
         expected.remove(FaultKind.LOG_DIVERGED);
-        for (final FaultKind fault : expected) {
-            assertNotEquals(0, run.totals().faults().of(fault), () -> "never happened: " + fault.text());
-        }
+        assertCovered(totals, expected, Property.values());
     }
 
     /** In this seed, a copy of a refused write arrives a second late, just as the writer reuses its sequence. */
@@ -62,12 +53,7 @@ class ReplicatedSimulatorTest {
 
     @Test
     void aSeedGivesTheSameHistoryTwice() {
-        for (long seed = 1; seed <= 10; seed++) {
-            assertEquals(
-                    Simulation.run(ReplicatedPlans.of(seed)).history().events(),
-                    Simulation.run(ReplicatedPlans.of(seed)).history().events(),
-                    "seed " + seed);
-        }
+        assertDeterministic(SimulationMode.REPLICATED, 10);
     }
 
     @Test

@@ -1,11 +1,10 @@
 package io.fencegate.verification.simulator.seeds;
 
-import io.fencegate.verification.simulator.plan.Plan;
+import io.fencegate.verification.simulator.plan.SimulationMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongFunction;
 
 /**
  * Judges the worlds of consecutive seeds, on several threads, until all are done or one breaks a property.
@@ -19,17 +18,17 @@ public final class SeedRun {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
     private final long end;
-    private final LongFunction<Plan> plans;
+    private final SimulationMode mode;
 
     /**
      * A run that has not begun.
      *
-     * @param plans draws the plan of a seed
+     * @param mode draws the plan of a seed
      * @param from first seed
      * @param seeds how many
      */
-    public SeedRun(final LongFunction<Plan> plans, final long from, final long seeds) {
-        this.plans = plans;
+    public SeedRun(final SimulationMode mode, final long from, final long seeds) {
+        this.mode = mode;
         next = new AtomicLong(from);
         end = from + seeds;
     }
@@ -48,7 +47,7 @@ public final class SeedRun {
         try {
             long seed = next.getAndIncrement();
             while (seed < end && broken.get() == null && failure.get() == null) {
-                final CheckedRun checked = CheckedRun.of(plans.apply(seed));
+                final CheckedRun checked = CheckedRun.of(mode.plan(seed));
                 totals.add(checked);
                 if (checked.failure() != null) {
                     // Of two that break at once, the lower seed is told: the same whatever the threads do.

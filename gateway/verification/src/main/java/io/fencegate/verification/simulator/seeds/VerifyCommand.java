@@ -7,16 +7,13 @@ import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.environment.FaultKind;
-import io.fencegate.verification.simulator.plan.MemberRollbackPlans;
-import io.fencegate.verification.simulator.plan.Plan;
-import io.fencegate.verification.simulator.plan.ReplicatedPlans;
-import io.fencegate.verification.simulator.plan.RollbackPlans;
+import io.fencegate.verification.simulator.plan.SimulationMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -97,7 +94,7 @@ public final class VerifyCommand implements Callable<Integer> {
                             + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
         final long beginNs = System.nanoTime();
-        final SeedRun run = new SeedRun(this::plan, from, seeds);
+        final SeedRun run = new SeedRun(mode(), from, seeds);
         run.start(threads);
         while (!run.await(PROGRESS_MS)) {
             terminal.printNotice(rate(run.totals(), beginNs));
@@ -109,15 +106,8 @@ public final class VerifyCommand implements Callable<Integer> {
         return (broken == null ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
-    private Plan plan(final long seed) {
-        if (hasRollbacks) {
-            return isReplicated ? MemberRollbackPlans.of(seed) : RollbackPlans.of(seed);
-        }
-        return isReplicated ? ReplicatedPlans.of(seed) : Plan.of(seed);
-    }
-
-    private Set<FaultKind> faultKinds() {
-        return hasRollbacks ? FaultKind.ofRollbacks(isReplicated) : FaultKind.of(isReplicated);
+    private SimulationMode mode() {
+        return SimulationMode.of(isReplicated, hasRollbacks);
     }
 
     private String rate(final SeedTotals totals, final long beginNs) {
@@ -138,7 +128,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (keep == null) {
             return;
         }
-        final CheckedRun kept = broken == null ? CheckedRun.of(plan(from + seeds - 1)) : broken;
+        final CheckedRun kept = broken == null ? CheckedRun.of(mode().plan(from + seeds - 1)) : broken;
         try {
             kept.outcome().history().write(keep);
         } catch (final IOException e) {
@@ -157,7 +147,7 @@ public final class VerifyCommand implements Callable<Integer> {
             for (final Property property : Property.values()) {
                 json.put("checked" + property, totals.checked(property));
             }
-            for (final FaultKind fault : faultKinds()) {
+            for (final FaultKind fault : mode().faultKinds()) {
                 json.put(fault.name(), totals.faults().of(fault));
             }
             terminal.print(
@@ -172,7 +162,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private List<String> table(final SeedTotals totals) {
-        final List<String> lines = new java.util.ArrayList<>();
+        final List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
                 "%d seeds, %.1f simulated hours, %d events, %d faults",
@@ -185,7 +175,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 lines.add(String.format(Locale.ROOT, "  %-36s %12d facts checked", property, totals.checked(property)));
             }
         }
-        for (final FaultKind fault : faultKinds()) {
+        for (final FaultKind fault : mode().faultKinds()) {
             lines.add(String.format(
                     Locale.ROOT, "  %-36s %12d", fault.text(), totals.faults().of(fault)));
         }
