@@ -89,7 +89,7 @@ final class RegistryClient extends Actor {
     @Override
     protected void onStart() {
         final CallTimes times = context.settings().times();
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        final Jitter jitter = random::jitter;
         clientId = random.bits() | 1;
         engine = new LeaseEngine(clientId, times, new RequestIds(random.bits()), jitter, clockNs());
         sequencer = new SequencerPort(this, context.nodes().get(), context.network(), engine.session(), times, jitter);

@@ -99,7 +99,7 @@ final class GatewayPort implements SessionPort {
                 correlationId = 1;
                 helloTimer.start(nowNs);
                 sentNs = nowNs;
-                connection.requests().send(Request.of(Request.Kind.HELLO, connection, clientId));
+                send(Request.of(Request.Kind.HELLO, connection, clientId));
             }
         } else if (!isActive && helloTimer.isExpired(nowNs)) {
             lose("timedOut=Hello");
@@ -107,7 +107,7 @@ final class GatewayPort implements SessionPort {
             lose("timedOut=Read");
         } else if (isActive && nowNs - sentNs > KEEP_ALIVE_NS) {
             sentNs = nowNs;
-            connection.requests().send(Request.of(Request.Kind.KEEP_ALIVE, connection, clientId));
+            send(Request.of(Request.Kind.KEEP_ALIVE, connection, clientId));
         }
         if (isActive && isServed) {
             backoff.onSuccess();
@@ -159,7 +159,7 @@ final class GatewayPort implements SessionPort {
 
     private void useOffsets() {
         if (context.hasLogs()) {
-            connection.requests().send(Request.of(Request.Kind.USE_OFFSETS, connection, clientId));
+            send(Request.of(Request.Kind.USE_OFFSETS, connection, clientId));
         }
     }
 
@@ -227,6 +227,10 @@ final class GatewayPort implements SessionPort {
         }
     }
 
+    private void send(final Request request) {
+        connection.requests().send(request);
+    }
+
     private WriterSession writer(final Reply reply) {
         return routes.getOrDefault(reply.handle(), Map.of()).get(reply.token());
     }
@@ -252,9 +256,7 @@ final class GatewayPort implements SessionPort {
             return 0;
         }
         correlationId++;
-        connection
-                .requests()
-                .send(new Request(kind, connection, correlationId, clientId, resource, 0, 0, handle, 0, 0, null, null));
+        send(new Request(kind, connection, correlationId, clientId, resource, 0, 0, handle, 0, 0, null, null));
         return correlationId;
     }
 
@@ -292,21 +294,7 @@ final class GatewayPort implements SessionPort {
         final Grant grant = writer.grant();
         writerByOpen.put(correlationId, writer);
         calls.onOpenCalled(writer);
-        connection
-                .requests()
-                .send(new Request(
-                        Request.Kind.OPEN,
-                        connection,
-                        correlationId,
-                        grant.clientId(),
-                        grant.resource(),
-                        grant.token(),
-                        grant.seal(),
-                        0,
-                        0,
-                        0,
-                        null,
-                        null));
+        send(Request.open(connection, correlationId, grant.clientId(), grant.resource(), grant.token(), grant.seal()));
         return correlationId;
     }
 
@@ -324,21 +312,7 @@ final class GatewayPort implements SessionPort {
         }
         final byte[] payload = new byte[length];
         buffer.getBytes(offset, payload);
-        connection
-                .requests()
-                .send(new Request(
-                        Request.Kind.WRITE,
-                        connection,
-                        0,
-                        clientId,
-                        null,
-                        token,
-                        0,
-                        handle,
-                        sequence,
-                        payloadCrc,
-                        payload,
-                        null));
+        send(Request.write(connection, clientId, handle, token, sequence, payloadCrc, payload));
         return true;
     }
 
@@ -379,21 +353,8 @@ final class GatewayPort implements SessionPort {
             start += length;
             final Request.LogFields part =
                     new Request.LogFields(batch.offsetExpected(), batch.length(), batch.count(), index, batch.flags());
-            connection
-                    .requests()
-                    .send(new Request(
-                            Request.Kind.APPEND,
-                            connection,
-                            0,
-                            clientId,
-                            null,
-                            token,
-                            0,
-                            handle,
-                            sequence,
-                            0,
-                            packed,
-                            part));
+            send(new Request(
+                    Request.Kind.APPEND, connection, 0, clientId, null, token, 0, handle, sequence, 0, packed, part));
         }
         if (batch.count() > PART_COUNT_MAX) {
             context.counters().count(FaultKind.BATCH_IN_PARTS);
@@ -409,21 +370,19 @@ final class GatewayPort implements SessionPort {
         writerByTrim.put(++correlationId, writer);
         final long token = writer.grant().token();
         final Request.LogFields trim = new Request.LogFields(before, 0, 0, 0, 0);
-        connection
-                .requests()
-                .send(new Request(
-                        Request.Kind.TRIM,
-                        connection,
-                        correlationId,
-                        clientId,
-                        null,
-                        token,
-                        0,
-                        handle,
-                        sequence,
-                        0,
-                        null,
-                        trim));
+        send(new Request(
+                Request.Kind.TRIM,
+                connection,
+                correlationId,
+                clientId,
+                null,
+                token,
+                0,
+                handle,
+                sequence,
+                0,
+                null,
+                trim));
         return correlationId;
     }
 

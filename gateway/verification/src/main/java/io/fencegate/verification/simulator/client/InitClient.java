@@ -52,7 +52,7 @@ public final class InitClient extends Actor {
         this.checker = checker;
         this.random = random;
         clientId = random.bits() | 1;
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        final Jitter jitter = random::jitter;
         engine = new LeaseEngine(clientId, context.times(), new RequestIds(random.bits()), jitter, clockNs());
         sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }

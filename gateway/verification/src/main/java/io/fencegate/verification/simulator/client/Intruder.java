@@ -26,7 +26,7 @@ public final class Intruder extends Actor {
     private final ClientContext context;
     private final SeededRandom random;
     private final long clientId;
-    private final List<Request> unsaid = new ArrayList<>();
+    private final List<Request> unsent = new ArrayList<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder granted = new GrantedDecoder();
     private Connection connection;
@@ -54,19 +54,8 @@ public final class Intruder extends Actor {
         final long token = known == null ? random.between(1, 1L << 42) : known.token() + random.below(3);
         final boolean isStolen = known != null && random.once(50);
         hello(isStolen ? clientId : random.bits());
-        unsaid.add(new Request(
-                Request.Kind.OPEN,
-                connection,
-                2,
-                isStolen || known == null ? clientId : known.clientId(),
-                resource,
-                token,
-                isStolen ? known.seal() : random.bits(),
-                0,
-                0,
-                0,
-                null,
-                null));
+        final long holder = isStolen || known == null ? clientId : known.clientId();
+        unsent.add(Request.open(connection, 2, holder, resource, token, isStolen ? known.seal() : random.bits()));
         wake(0);
     }
 
@@ -74,19 +63,7 @@ public final class Intruder extends Actor {
     public void writeWithoutOpen() {
         hello(clientId);
         for (int sequence = 1; sequence <= UNOPENED_WRITES; sequence++) {
-            unsaid.add(new Request(
-                    Request.Kind.WRITE,
-                    connection,
-                    0,
-                    clientId,
-                    null,
-                    LOWEST_TOKEN,
-                    0,
-                    0,
-                    sequence,
-                    0,
-                    new byte[0],
-                    null));
+            unsent.add(Request.write(connection, clientId, 0, LOWEST_TOKEN, sequence, 0, new byte[0]));
         }
     }
 
@@ -109,10 +86,7 @@ public final class Intruder extends Actor {
         final long token = granted.token();
         final long seal = granted.seal();
         final String resource = granted.resource();
-        connection
-                .requests()
-                .send(new Request(
-                        Request.Kind.OPEN, connection, 2, clientId, resource, token, seal, 0, 0, 0, null, null));
+        connection.requests().send(Request.open(connection, 2, clientId, resource, token, seal));
     }
 
     /** Says again what it overheard, in order. @param overheard requests of others */
@@ -125,14 +99,14 @@ public final class Intruder extends Actor {
         for (final Request request : overheard.subList(first, overheard.size())) {
             if (request.kind().isAppending()) {
                 context.counters().count(FaultKind.REPLAYED);
-                unsaid.add(request.over(connection));
+                unsent.add(request.over(connection));
             }
         }
         wake(0);
     }
 
     private void hello(final long asClient) {
-        unsaid.clear();
+        unsent.clear();
         isLurking = false;
         isWelcome = false;
         helloClientId = asClient;
@@ -143,7 +117,7 @@ public final class Intruder extends Actor {
         member = toMember;
         connection = new Connection(context.network(), this, context.gateways().get(member));
         connection.requests().send(Request.of(Request.Kind.HELLO, connection, helloClientId));
-        unsaid.replaceAll(request -> request.over(connection));
+        unsent.replaceAll(request -> request.over(connection));
     }
 
     @Override
@@ -153,7 +127,7 @@ public final class Intruder extends Actor {
 
     @Override
     protected void onKilled() {
-        unsaid.clear();
+        unsent.clear();
     }
 
     @Override
@@ -170,8 +144,8 @@ public final class Intruder extends Actor {
     private void onReply(final Reply reply) {
         if (reply.kind() == AnswerKind.WELCOME) {
             isWelcome = true;
-            unsaid.forEach(connection.requests()::send);
-            unsaid.clear();
+            unsent.forEach(connection.requests()::send);
+            unsent.clear();
         } else if (!isWelcome && member + 1 < context.gateways().size()) {
             connect(member + 1);
         }

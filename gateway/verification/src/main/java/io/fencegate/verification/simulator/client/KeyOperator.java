@@ -50,7 +50,7 @@ public final class KeyOperator extends Actor {
         this.onFileChanged = onFileChanged;
         clientId = random.bits() | 1;
         requestIds = new RequestIds(random.bits());
-        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        final Jitter jitter = random::jitter;
         engine = new LeaseEngine(clientId, context.times(), requestIds, jitter, clockNs());
         sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }

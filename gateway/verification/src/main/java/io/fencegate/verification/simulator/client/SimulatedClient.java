@@ -71,7 +71,7 @@ public final class SimulatedClient extends Actor {
         this.isZombie = isZombie;
         this.clientId = random.bits() | 1;
         this.isPolling = (clientId & 4) != 0;
-        this.jitter = boundNs -> boundNs <= 0 ? 0 : random.between(0, boundNs);
+        this.jitter = random::jitter;
         this.calls = new CallLog(context.history(), context.scheduler(), this);
         this.writersClock = new PatientClock(clockNs());
         this.engine = new LeaseEngine(clientId, times, new RequestIds(random.bits()), jitter, clockNs());

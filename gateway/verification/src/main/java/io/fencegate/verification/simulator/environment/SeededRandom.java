@@ -57,4 +57,9 @@ public final class SeededRandom {
     public long bits() {
         return random.nextLong();
     }
+
+    /** {@return a delay from 0 to the bound, for a client's backoff} */
+    public long jitter(final long boundNs) {
+        return boundNs <= 0 ? 0 : between(0, boundNs);
+    }
 }

@@ -69,9 +69,32 @@ public record Request(
         }
     }
 
-    /** A message without contents. @return of that kind */
+    /** {@return a message without fields of its own} */
     public static Request of(final Kind kind, final Connection connection, final long clientId) {
         return new Request(kind, connection, 1, clientId, null, 0, 0, 0, 0, 0, null, null);
+    }
+
+    /** {@return an open} */
+    public static Request open(
+            final Connection connection,
+            final long correlationId,
+            final long clientId,
+            final String resource,
+            final long token,
+            final long seal) {
+        return new Request(Kind.OPEN, connection, correlationId, clientId, resource, token, seal, 0, 0, 0, null, null);
+    }
+
+    /** {@return a write} */
+    public static Request write(
+            final Connection connection,
+            final long clientId,
+            final int handle,
+            final long token,
+            final long sequence,
+            final int crc,
+            final byte[] payload) {
+        return new Request(Kind.WRITE, connection, 0, clientId, null, token, 0, handle, sequence, crc, payload, null);
     }
 
     /** The same request, said by somebody else. @param other connection that it comes over @return with the same contents */
