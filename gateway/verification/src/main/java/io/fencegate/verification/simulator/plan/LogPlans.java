@@ -15,7 +15,6 @@ final class LogPlans {
     private static final int UNNUMBERED_PERCENT = 30;
     private static final int RESOURCES_MAX = 3;
     private static final int LONG_BATCHES_MAX = 2;
-    private static final int ARGUMENT_BOUND = 1 << 16;
 
     /** A kind occurs as often as it is to be drawn. */
     private static final List<StimulusKind> URN = List.of(
@@ -50,18 +49,18 @@ final class LogPlans {
             return;
         }
         for (long i = random.between(10, 30); i > 0; i--) {
-            stimuli.add(draw(random.pick(URN), random.between(0, endNs), random));
+            stimuli.add(Plan.draw(random.pick(URN), random.between(0, endNs), random));
         }
         for (final StimulusKind kind : List.of(StimulusKind.TRIM, StimulusKind.DELETE)) {
             for (long i = random.once(40) ? random.between(1, 3) : 0; i > 0; i--) {
-                stimuli.add(draw(kind, random.between(0, endNs), random));
+                stimuli.add(Plan.draw(kind, random.between(0, endNs), random));
             }
         }
         for (int i = random.below(3); i > 0; i--) {
             addTear(isReplicated, random.between(endNs / 3, endNs), random, stimuli);
         }
         if (isReplicated && random.once(UNNUMBERED_PERCENT)) {
-            stimuli.add(draw(StimulusKind.UPGRADE_MEMBERS, random.between(endNs / 4, endNs), random));
+            stimuli.add(Plan.draw(StimulusKind.UPGRADE_MEMBERS, random.between(endNs / 4, endNs), random));
         }
     }
 
@@ -70,19 +69,14 @@ final class LogPlans {
             final boolean isReplicated, final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
         for (int resource = 0; resource < RESOURCES_MAX; resource++) {
             final boolean isLong = isReplicated && resource < LONG_BATCHES_MAX;
-            stimuli.add(new Stimulus(atNs / 2, StimulusKind.FOLLOW, random.below(ARGUMENT_BOUND), resource, 0));
+            stimuli.add(new Stimulus(atNs / 2, StimulusKind.FOLLOW, Plan.argument(random), resource, 0));
             stimuli.add(new Stimulus(atNs, isLong ? StimulusKind.APPEND_LONG : StimulusKind.APPEND, 0, resource, 0));
         }
         final StimulusKind fault = random.pick(isReplicated ? TEARS_REPLICATED : TEARS_SINGLE);
         if (fault == StimulusKind.KILL_GATEWAY_MIDWAY) {
-            stimuli.add(new Stimulus(atNs, fault, random.below(ARGUMENT_BOUND), 0, random.between(1, 3)));
+            stimuli.add(new Stimulus(atNs, fault, Plan.argument(random), 0, random.between(1, 3)));
         } else {
-            stimuli.add(draw(fault, atNs + random.between(20, 100) * MILLI_NS, random));
+            stimuli.add(Plan.draw(fault, atNs + random.between(20, 100) * MILLI_NS, random));
         }
-    }
-
-    private static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
-        return new Stimulus(
-                atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), Plan.amount(kind, random));
     }
 }

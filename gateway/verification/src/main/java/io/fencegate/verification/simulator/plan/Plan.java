@@ -2,10 +2,11 @@ package io.fencegate.verification.simulator.plan;
 
 import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * What a seed decides before anything happens: how the world is set up, and what is done to it, when. Each seed switches
@@ -19,6 +20,7 @@ import java.util.Set;
  */
 public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
     private static final long SECOND_NS = 1_000_000_000L;
+    private static final int FAULT_PERCENT = 45;
     private static final int FLOORS_PERCENT = 30;
     private static final int FLOORS_MAX = 4;
     private static final int LIMITS_PERCENT = 30;
@@ -38,29 +40,13 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
     public static Plan of(final long seed) {
         final SeededRandom random = new SeededRandom(seed).of("plan");
         final RunSettings settings = RunSettings.draw(random);
-        final Set<StimulusKind> kinds = EnumSet.noneOf(StimulusKind.class);
-        for (final StimulusKind kind : StimulusKind.values()) {
-            if (!kind.isFault() || random.once(45)) {
-                kinds.add(kind);
-            }
-        }
-        final List<StimulusKind> urn = new ArrayList<>();
-        for (final StimulusKind kind : kinds) {
-            for (int i = 0; i < kind.weight(); i++) {
-                urn.add(kind);
-            }
-        }
+        final List<StimulusKind> urn = urn(FAULT_PERCENT, StimulusKind::weight, random);
         final long endNs = random.between(4, 18) * SECOND_NS;
         final int count = (int) random.between(20, 140);
         final List<Stimulus> stimuli = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             final StimulusKind kind = random.pick(urn);
-            stimuli.add(new Stimulus(
-                    random.between(0, endNs),
-                    kind,
-                    random.below(1 << 16),
-                    random.below(1 << 16),
-                    amount(kind, random)));
+            stimuli.add(draw(kind, random.between(0, endNs), random));
         }
         addAlone(StimulusKind.RAISE_FLOOR, FLOORS_PERCENT, FLOORS_MAX, new SeededRandom(seed).of("floor"), endNs, stimuli);
         addAlone(StimulusKind.CHANGE_LIMIT, LIMITS_PERCENT, LIMITS_MAX, new SeededRandom(seed).of("limit"), endNs, stimuli);
@@ -92,11 +78,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
         final long count = random.once(percent) ? random.between(1, countMax) : 0;
         for (long i = 0; i < count; i++) {
             stimuli.add(new Stimulus(
-                    random.between(0, endNs),
-                    kind,
-                    random.below(1 << 16),
-                    random.below(1 << 16),
-                    random.between(0, 1 << 20)));
+                    random.between(0, endNs), kind, argument(random), argument(random), random.between(0, 1 << 20)));
         }
     }
 
@@ -107,6 +89,28 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
             stimuli.add(new Stimulus(
                     random.between(0, endNs), StimulusKind.LOSE_DIRECTORY, 0, 0, random.between(1, 2 * SECOND_NS)));
         }
+    }
+
+    /** Chooses the faults of a run. The list has each kind as often as its weight says. */
+    static List<StimulusKind> urn(
+            final int faultPercent, final ToIntFunction<StimulusKind> weight, final SeededRandom random) {
+        final List<StimulusKind> urn = new ArrayList<>();
+        for (final StimulusKind kind : StimulusKind.values()) {
+            if (!kind.isFault() || random.once(faultPercent)) {
+                urn.addAll(Collections.nCopies(weight.applyAsInt(kind), kind));
+            }
+        }
+        return urn;
+    }
+
+    /** Draws a stimulus's target, resource and amount, in that order. */
+    static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
+        return new Stimulus(atNs, kind, argument(random), argument(random), amount(kind, random));
+    }
+
+    /** Draws a target or a resource, which the run takes modulo their number. */
+    static int argument(final SeededRandom random) {
+        return random.below(1 << 16);
     }
 
     static long amount(final StimulusKind kind, final SeededRandom random) {

@@ -3,7 +3,6 @@ package io.fencegate.verification.simulator.plan;
 import io.fencegate.verification.simulator.environment.SeededRandom;
 import io.fencegate.verification.simulator.replica.ReplicaSettings;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,7 +15,6 @@ import java.util.List;
 public final class ReplicatedPlans {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int FAULT_PERCENT = 40;
-    private static final int ARGUMENT_BOUND = 1 << 16;
 
     private ReplicatedPlans() {}
 
@@ -29,12 +27,7 @@ public final class ReplicatedPlans {
     public static Plan of(final long seed) {
         final SeededRandom random = new SeededRandom(seed).of("replicated plan");
         final RunSettings settings = RunSettings.draw(random).with(ReplicaSettings.draw(random));
-        final List<StimulusKind> urn = new ArrayList<>();
-        for (final StimulusKind kind : StimulusKind.values()) {
-            if (!kind.isFault() || random.once(FAULT_PERCENT)) {
-                urn.addAll(Collections.nCopies(weight(kind), kind));
-            }
-        }
+        final List<StimulusKind> urn = Plan.urn(FAULT_PERCENT, ReplicatedPlans::weight, random);
         final long endNs = random.between(4, 12) * SECOND_NS;
         final List<Stimulus> stimuli = new ArrayList<>();
         for (int i = 0; i < settings.resources(); i++) {
@@ -92,7 +85,7 @@ public final class ReplicatedPlans {
             case ROLL_BACK_MEMBER -> random.between(SECOND_NS, 3 * SECOND_NS);
             default -> Plan.amount(kind, random);
         };
-        return new Stimulus(atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), amount);
+        return new Stimulus(atNs, kind, Plan.argument(random), Plan.argument(random), amount);
     }
 
     private static int weight(final StimulusKind kind) {

@@ -13,7 +13,6 @@ import java.util.List;
  */
 public final class RollbackPlans {
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final int ARGUMENT_BOUND = 1 << 16;
     private static final int FAULT_PERCENT = 50;
     private static final int SEQUENCER_LOSS_PERCENT = 20;
     private static final int SEQUEL_PERCENT = 35;
@@ -107,6 +106,6 @@ public final class RollbackPlans {
 
     private static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {
         final long amount = Plan.amount(kind == StimulusKind.CUT_CHECK_INS ? StimulusKind.CUT : kind, random);
-        return new Stimulus(atNs, kind, random.below(ARGUMENT_BOUND), random.below(ARGUMENT_BOUND), amount);
+        return new Stimulus(atNs, kind, Plan.argument(random), Plan.argument(random), amount);
     }
 }
