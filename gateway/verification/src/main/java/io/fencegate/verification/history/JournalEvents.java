@@ -1,6 +1,7 @@
 package io.fencegate.verification.history;
 
 import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -53,6 +54,11 @@ public final class JournalEvents {
                 read = reader.poll(events::onRecord, POLL_LIMIT);
             } while (read > 0);
         }
+    }
+
+    /** Returns a handler that adds the events of all resources. The caller adds {@link EventKind#JOURNAL_READ}. */
+    public static RecordHandler handler(final History history, final String gateway, final long atNs) {
+        return new JournalEvents(history, gateway, atNs, resource -> true)::onRecord;
     }
 
     private void onRecord(final RecordView record) {

@@ -4,13 +4,13 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.Token;
 import io.fencegate.journal.recovery.JournalCorruptException;
-import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.verification.checker.fact.Findings;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.History;
+import io.fencegate.verification.history.JournalEvents;
 import io.fencegate.verification.simulator.checkin.CheckInChecker;
 import io.fencegate.verification.simulator.checkin.SiteContext;
 import io.fencegate.verification.simulator.client.ClientContext;
@@ -38,9 +38,7 @@ import io.fencegate.verification.simulator.replica.SimulatedMember;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * One world, from its beginning to its end: carries out a plan, lets everything heal, lets every client ask once more, and
@@ -503,27 +501,7 @@ public final class Simulation {
     }
 
     private void readJournal() {
-        final Map<Integer, String> names = new HashMap<>();
-        gateway.readJournal(record -> {
-            if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-                names.put(
-                        record.handle(),
-                        record.bytes()
-                                .getStringWithoutLengthUtf8(0, record.bytes().capacity()));
-                history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNALED_FENCE)
-                        .resource(names.get(record.handle()))
-                        .clientId(record.clientId())
-                        .token(record.token())
-                        .record(record.generation(), record.position()));
-            } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
-                history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNALED_WRITE)
-                        .resource(names.get(record.handle()))
-                        .token(record.token())
-                        .sequence(record.sequence())
-                        .crc(record.payloadCrc())
-                        .record(record.generation(), record.position()));
-            }
-        });
+        gateway.readJournal(JournalEvents.handler(history, "journal", scheduler.nowNs()));
         history.add(Event.at(scheduler.nowNs(), "journal", EventKind.JOURNAL_READ));
     }
 }
