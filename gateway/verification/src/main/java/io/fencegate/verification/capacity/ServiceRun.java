@@ -7,6 +7,7 @@ import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.service.SequencerService;
+import io.fencegate.verification.simulator.sequencer.NodeContext;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +27,7 @@ final class ServiceRun {
 
     private final Load load;
     private final GrantCounter session = new GrantCounter();
-    private final SingleSessionCluster log = new SingleSessionCluster(session);
+    private final NodeContext<GrantCounter> cluster = new NodeContext<>(0);
     private final SequencerCounters counters = new SequencerCounters();
     private final SequencerService service;
     private final UnsafeBuffer listing = new UnsafeBuffer(new byte[64]);
@@ -43,9 +44,10 @@ final class ServiceRun {
     }
 
     ServiceFigures run() {
-        service.onStart(log, null);
+        cluster.sessions().put(session.id(), session);
+        service.onStart(cluster, null);
         service.onNewLeadershipTermEvent(1, 0, timestampMs, 0, 0, 0, TimeUnit.MILLISECONDS, 1);
-        service.onTimerEvent(log.timerId(), timestampMs); // This founds the cluster.
+        service.onTimerEvent(cluster.timerIdLast(), timestampMs); // This founds the cluster.
         service.onSessionOpen(session, timestampMs);
         final long heapBefore = heapBytes();
         final Stopwatch fill = new Stopwatch();
@@ -94,9 +96,10 @@ final class ServiceRun {
 
     private void tick(final Stopwatch stopwatch) {
         timestampMs++;
-        log.append(ENTRY_LENGTH);
+        cluster.logPosition(cluster.logPosition() + ENTRY_LENGTH);
         final long events = counters.leaseEvents();
-        final long timerId = log.timerId();
+        final long timerId = cluster.timerIdLast();
+        cluster.cancelTimer(timerId); // A timer fires once.
         stopwatch.start();
         service.onTimerEvent(timerId, timestampMs);
         stopwatch.stop();
@@ -105,7 +108,7 @@ final class ServiceRun {
     }
 
     private void command(final Stopwatch stopwatch, final UnsafeBuffer buffer, final int length) {
-        log.append(ENTRY_LENGTH);
+        cluster.logPosition(cluster.logPosition() + ENTRY_LENGTH);
         final long events = counters.leaseEvents();
         stopwatch.start();
         service.onSessionMessage(session, timestampMs, buffer, 0, length, null);

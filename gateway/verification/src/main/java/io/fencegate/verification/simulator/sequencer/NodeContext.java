@@ -15,18 +15,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
 
-/** What one node's service knows of the cluster: sessions, timers and the position in the log. One thread. */
-final class NodeContext implements Cluster {
-    private final Map<Long, NodeSession> sessions = new TreeMap<>();
+/**
+ * Aeron's {@link Cluster} for a service that is driven without one: sessions, timers and the log position. One thread.
+ *
+ * @param <S> the type of the sessions
+ */
+public final class NodeContext<S extends ClientSession> implements Cluster {
+    private final Map<Long, S> sessions =  new TreeMap<>();
     private final Map<Long, Long> timers = new TreeMap<>();
     private final int memberId;
     private long logPosition;
+    private long timerIdLast;
 
-    NodeContext(final int memberId) {
+    /** Creates a context without sessions or timers. */
+    public NodeContext(final int memberId) {
         this.memberId = memberId;
     }
 
-    Map<Long, NodeSession> sessions() {
+    /** {@return the open sessions by ID, which the caller maintains} */
+    public Map<Long, S> sessions() {
         return sessions;
     }
 
@@ -35,7 +42,13 @@ final class NodeContext implements Cluster {
         return timers;
     }
 
-    void logPosition(final long position) {
+    /** {@return the ID of the timer that was scheduled last} */
+    public long timerIdLast() {
+        return timerIdLast;
+    }
+
+    /** Sets the log position. */
+    public void logPosition(final long position) {
         logPosition = position;
     }
 
@@ -97,6 +110,7 @@ final class NodeContext implements Cluster {
     @Override
     public boolean scheduleTimer(final long correlationId, final long deadline) {
         timers.put(correlationId, deadline);
+        timerIdLast = correlationId;
         return true;
     }
 

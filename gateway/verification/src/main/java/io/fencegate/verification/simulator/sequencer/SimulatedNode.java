@@ -38,7 +38,7 @@ final class SimulatedNode extends Actor {
     private final int index;
     private final Map<Long, Long> heardNs = new HashMap<>();
     private SequencerService service;
-    private NodeContext context;
+    private NodeContext<NodeSession> context;
     private NodeSnapshot snapshot;
     private int applied;
     private long clockOffsetMs;
@@ -89,7 +89,7 @@ final class SimulatedNode extends Actor {
                 settings.keys(),
                 counters,
                 new CounterMirror(index, Admission.SESSIONS_MAX_DEFAULT, counters));
-        context = new NodeContext(index);
+        context = new NodeContext<>(index);
         applied = 0;
         heardNs.clear();
         service.onStart(context, null);
