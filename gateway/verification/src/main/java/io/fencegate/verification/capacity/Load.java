@@ -50,10 +50,6 @@ final class Load {
         return clients;
     }
 
-    int nameLength() {
-        return name.length;
-    }
-
     /** Limits under which it can be held. */
     LeaseLimits limits() {
         final LeaseLimits usual = LeaseLimits.DEFAULT;

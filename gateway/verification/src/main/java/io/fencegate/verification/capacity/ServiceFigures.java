@@ -10,7 +10,6 @@ package io.fencegate.verification.capacity;
  * @param heapBytes of the heap that they take
  * @param listNs a page of leases while all of them were over and none was ended yet
  * @param snapshotBytes of a snapshot of them
- * @param snapshotRecords of that snapshot
  * @param encodeNs to encode it
  */
 record ServiceFigures(
@@ -21,5 +20,4 @@ record ServiceFigures(
         long heapBytes,
         long listNs,
         long snapshotBytes,
-        long snapshotRecords,
         long encodeNs) {}

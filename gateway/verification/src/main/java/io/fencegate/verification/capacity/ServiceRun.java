@@ -10,6 +10,7 @@ import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.verification.simulator.sequencer.NodeContext;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -56,12 +57,9 @@ final class ServiceRun {
         }
         final long granted = session.granted();
         final long heapBytes = heapBytes() - heapBefore;
-        final long[] snapshot = new long[2];
+        final MutableLong snapshotBytes = new MutableLong();
         final long encodeBegan = System.nanoTime();
-        service.writeState((buffer, offset, length) -> {
-            snapshot[0] += length;
-            snapshot[1]++;
-        });
+        service.writeState((buffer, offset, length) -> snapshotBytes.addAndGet(length));
         final long encodeNs = System.nanoTime() - encodeBegan;
         final long listNs = endAll();
         final Stopwatch ticks = new Stopwatch();
@@ -73,7 +71,7 @@ final class ServiceRun {
                 command(commands, load.buffer(), load.endProbe(++requestId, session.tokenLast()));
             }
         }
-        return new ServiceFigures(fill, ticks, commands, granted, heapBytes, listNs, snapshot[0], snapshot[1], encodeNs);
+        return new ServiceFigures(fill, ticks, commands, granted, heapBytes, listNs, snapshotBytes.get(), encodeNs);
     }
 
     /** Lets time go on until every lease is over, and asks for a page of those that are not. */

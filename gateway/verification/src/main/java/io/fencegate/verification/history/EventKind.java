@@ -146,13 +146,4 @@ public enum EventKind {
     public boolean isEnd() {
         return name().endsWith(ENDED) && this != LEASE_ENDED;
     }
-
-    /**
-     * Whether this is what is found in a journal when all is over.
-     *
-     * @return true for JOURNALED_FENCE and JOURNALED_WRITE
-     */
-    public boolean isJournaled() {
-        return this == JOURNALED_FENCE || this == JOURNALED_WRITE;
-    }
 }

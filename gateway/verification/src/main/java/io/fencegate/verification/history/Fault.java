@@ -19,8 +19,6 @@ public enum Fault {
     PARTITIONED,
     /** What was cut off is joined again. */
     JOINED,
-    /** The clock of the process jumped. */
-    CLOCK_JUMPED,
     /** The gateway's folder is gone or was put back to an older state, and an operator gave it a floor. */
     DIRECTORY_LOST
 }
