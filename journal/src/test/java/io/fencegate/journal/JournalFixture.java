@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What tests need around a journal: small files, readable appends, and a memory of what recovery told. */
+/** Opens journals with small files, appends readable records, and collects what recovery reports. */
 final class JournalFixture implements RecoveryHandler {
     private static final int SCRATCH_LENGTH = 64 << 10;
 

@@ -21,11 +21,7 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
-/**
- * One journal, a seed that decides what is done to it, and a plain memory of what it must tell after each start.
- *
- * <p>One thread.
- */
+/** Applies random operations to one journal, and compares it with a simple model after each start. One thread. */
 final class RandomJournalRun implements AutoCloseable {
     private static final int RESOURCES = 4;
     private static final int LARGE = 50_000;

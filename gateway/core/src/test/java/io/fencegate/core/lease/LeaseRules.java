@@ -10,7 +10,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.TokenSequence;
 import org.agrona.DirectBuffer;
 
-/** What the lease table and its twin have in common, so that the same stories can be told to both. */
+/** What the lease table and its reference implementation share, so that both run the same scenarios. */
 interface LeaseRules {
     void acquire(DecodedCommand command, long logTimeMs);
 
@@ -45,7 +45,7 @@ interface LeaseRules {
 
     boolean isOwner(Principal principal, long clientId);
 
-    /** Tokens of the law: also moved by hand, to the end of a term. */
+    /** The token sequence, which tests may move to the end of a term. */
     TokenSequence tokens();
 
     /** Counts that both must agree on. */

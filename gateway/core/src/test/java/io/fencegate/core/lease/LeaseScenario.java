@@ -31,7 +31,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs a story told in text against a lease law. One line a step at a log time, {@code #} starts a comment:
+ * Runs a text scenario on a lease table. Each line is a step at a log time, and {@code #} starts a comment:
  *
  * <pre>
  *   limits leases=2 waiters=4 waitersPerResource=2 clients=3 watches=2 watchesPerSession=2 answers=4 kept=60000

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** Writes every answer down as a line of text, in the order in which they were said. */
+/** Records every response as a line of text, in order. */
 final class ResponseLog implements LeaseResponseSink, WatchEventSink {
     private final List<String> lines = new ArrayList<>();
 

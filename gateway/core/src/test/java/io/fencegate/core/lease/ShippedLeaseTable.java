@@ -15,7 +15,7 @@ import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import org.agrona.DirectBuffer;
 
-/** The lease table as a law; a snapshot is told to a new table, which must then tell the same. */
+/** Adapts the shipped lease table. A table that is restored from its snapshot must give the same snapshot. */
 final class ShippedLeaseTable implements LeaseRules {
     private final LeaseLimits limits;
     private final ResponseLog answers;

@@ -5,19 +5,19 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.verification.simulator.sequencer.StubSession;
 import org.agrona.DirectBuffer;
 
-/** A session that takes every answer, and counts grants. One thread. */
+/** A session that accepts every response, and counts the grants. One thread. */
 final class GrantCounter extends StubSession {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder grant = new GrantedDecoder();
     private long granted;
     private long tokenLast;
 
-    /** How many grants it was told of. */
+    /** Returns the number of grants. */
     long granted() {
         return granted;
     }
 
-    /** The token of the last one. */
+    /** Returns the token of the last grant. */
     long tokenLast() {
         return tokenLast;
     }

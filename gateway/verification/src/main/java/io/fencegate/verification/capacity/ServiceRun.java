@@ -14,10 +14,8 @@ import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The sequencer's service as it ships, told a log by hand: many leases begin, all end at one time, and commands come
- * while they are ended. What is measured is the service alone, callback by callback.
- *
- * <p>One thread.
+ * Drives the shipped sequencer service without a cluster, and times each callback. It grants many leases, lets them all
+ * expire at once, and sends commands during the expiry. One thread.
  */
 final class ServiceRun {
     private static final long TICK_MS = 100;
@@ -74,7 +72,7 @@ final class ServiceRun {
         return new ServiceFigures(fill, ticks, commands, granted, heapBytes, listNs, snapshotBytes.get(), encodeNs);
     }
 
-    /** Lets time go on until every lease is over, and asks for a page of those that are not. */
+    /** Advances the time until every lease has expired, and returns the longest CPU time of a listing meanwhile. */
     private long endAll() {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH
                 + new ListLeasesEncoder()

@@ -12,9 +12,7 @@ import java.util.Map;
 import org.agrona.IoUtil;
 
 /**
- * Shows a damaged journal to an audit, to a reader and to the start of a gateway, and judges what they make of it.
- *
- * <p>One thread.
+ * Audits, reads and opens a damaged journal, and checks that each of these handles the damage correctly. One thread.
  */
 final class DamageChecker {
     private final Path directory;
@@ -25,21 +23,21 @@ final class DamageChecker {
     private final String lastFile;
     private final int unsyncedOffset;
 
-    /** What became of a damage. */
+    /** How a damage was handled. */
     enum Outcome {
         /** The start is refused, with file, position and reason. */
         STOPPED,
         /** The start is refused: this is no journal. */
         FOREIGN,
-        /** What was never synced is cut, loudly; the rest is there. */
+        /** Only unsynced records are truncated, with a warning. */
         CUT,
-        /** The start needs nothing of what is damaged, for a checkpoint tells it; an audit names it. */
+        /** A checkpoint covers the damaged part, so the start succeeds. An audit reports the damage. */
         AUDITED,
         /** Everything is there. */
         HARMLESS
     }
 
-    /** The promise is broken. */
+    /** The damage was handled incorrectly. */
     static final class BrokenException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -49,7 +47,7 @@ final class DamageChecker {
     }
 
     /**
-     * Learns what is right.
+     * Reads the intact journal, as the reference.
      *
      * @param directory for copies
      * @param whole journal without a damage
@@ -82,7 +80,7 @@ final class DamageChecker {
         unsyncedOffset = offset;
     }
 
-    /** Judges one damage. @param damage to a copy @return what became of it @throws BrokenException if it breaks out */
+    /** Checks a damaged copy, and throws {@link BrokenException} if it is handled incorrectly. */
     Outcome classify(final Damage damage) throws IOException {
         final Path copy = directory.resolve("damaged");
         damage.folder().write(copy);

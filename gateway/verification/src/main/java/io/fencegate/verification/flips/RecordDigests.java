@@ -7,12 +7,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
-/**
- * What a reader tells of a journal up to its end, or to the first damage: of each record a number that another record does
- * not have.
- *
- * <p>One thread.
- */
+/** A hash of each record that a reader returns, up to the journal's end or its first damage. One thread. */
 final class RecordDigests {
     private static final int POLL_LIMIT = 1_024;
 
@@ -23,7 +18,7 @@ final class RecordDigests {
         this.generationEnd = generationEnd;
     }
 
-    /** Reads a journal. @param journal its folder @param generationEnd records from this generation on are left out */
+    /** Reads a journal's records of the generations below {@code generationEnd}. */
     static RecordDigests of(final Path journal, final long generationEnd) {
         final RecordDigests digests = new RecordDigests(generationEnd);
         try (JournalReader reader = JournalReader.open(journal)) {
@@ -58,7 +53,7 @@ final class RecordDigests {
         return records.size();
     }
 
-    /** Whether each of these records is the one that the other journal has in its place. */
+    /** Returns whether these records are a prefix of the other ones. */
     boolean isBeginningOf(final RecordDigests whole) {
         for (int i = 0; i < records.size(); i++) {
             if (i >= whole.records.size() || records.getLong(i) != whole.records.getLong(i)) {

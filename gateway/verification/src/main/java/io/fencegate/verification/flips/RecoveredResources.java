@@ -5,11 +5,7 @@ import io.fencegate.journal.recovery.RecoveryHandler;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What the start of a gateway recalls of each resource.
- *
- * <p>The thread that opens the journal.
- */
+/** Collects the state of each resource that recovery reports. Used by the thread that opens the journal. */
 final class RecoveredResources implements RecoveryHandler {
     private final List<Resource> resources = new ArrayList<>();
 
@@ -40,7 +36,7 @@ final class RecoveredResources implements RecoveryHandler {
                         resource.lastPosition())));
     }
 
-    /** Whether it is what the whole journal tells: every fence, and every last record up to where it was cut. */
+    /** Returns whether every fence, and every last record up to a position, equals that of the intact journal. */
     boolean isWhatIsLeftOf(final RecoveredResources whole, final long position) {
         if (resources.size() != whole.resources.size()) {
             return false;

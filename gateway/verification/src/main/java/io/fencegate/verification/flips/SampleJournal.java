@@ -10,10 +10,8 @@ import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A journal worth damaging: three generations, the second of two segments; the first was closed, the others were killed;
- * at the end stand records that were never synced.
- *
- * <p>One thread.
+ * Writes the journal that gets damaged. It has three generations: the first was closed, and the others were killed. The
+ * second spans two segments, and the third ends with unsynced records. One thread.
  */
 final class SampleJournal {
     /** The payload of the first record that was not synced begins so. */
@@ -29,7 +27,7 @@ final class SampleJournal {
     private long token;
     private long synced;
 
-    /** Writes it. @param directory for the journal and a copy of it @return its files as they would be found */
+    /** Writes the journal below a directory, and returns its files. */
     Folder make(final Path directory) throws IOException {
         final Path first = directory.resolve("first");
         final Path second = directory.resolve("second");
@@ -50,7 +48,7 @@ final class SampleJournal {
         }
     }
 
-    /** Position of the last record that was synced. @return as many records must survive everything */
+    /** Returns the position of the last synced record. */
     long synced() {
         return synced;
     }
@@ -86,7 +84,7 @@ final class SampleJournal {
         journal.appender().appendAccepted(handle, token, sequence, crc, scratch, 0, payload.length);
     }
 
-    /** Opens a journal in small files, so that copies are made in no time. */
+    /** Opens a journal with small files, which are quick to copy. */
     static Journal open(final Path directory, final RecoveredResources recovered) {
         return Journal.open(new JournalConfig(directory, 1 << 20, 0, 64 << 10), recovered);
     }

@@ -19,10 +19,8 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Pours one flood at a gateway, a step at a time and as fast as its thread can. The laboratory is the sequencer, so the
- * hostile client has good grants where it needs them.
- *
- * <p>One thread.
+ * Sends one kind of flood to a gateway, as fast as its thread can. It has the seal key, so it makes valid grants where
+ * it needs them. One thread.
  */
 final class FloodGenerator implements AutoCloseable {
     private static final long CLIENT_ID = 0xBADL;
@@ -52,7 +50,7 @@ final class FloodGenerator implements AutoCloseable {
     private long sent;
 
     /**
-     * Connects, and does what has to come before the flood.
+     * Connects, and sends the requests that the flood depends on.
      *
      * @param flood to pour
      * @param aeron client of the gateway's media driver
@@ -101,7 +99,7 @@ final class FloodGenerator implements AutoCloseable {
         await(client, client::hello);
     }
 
-    /** Sends one request that does count on its answer. */
+    /** Sends one request and waits for its response. */
     private static void await(final WireClient client, final BooleanSupplier request) {
         final long answered = client.answered();
         Await.working(() -> 0, request, "a flood request to be sent");
@@ -114,7 +112,7 @@ final class FloodGenerator implements AutoCloseable {
         return client.open(resource, granted, sealer.seal(granted, clientId, new UnsafeBuffer(name), 0, name.length));
     }
 
-    /** Sends the next request if there is room for it, and takes what answers there are. */
+    /** Sends the next request unless there is back pressure, and polls responses. */
     void pour() {
         switch (flood) {
             case HELLOS -> comeAndGo();
@@ -144,7 +142,7 @@ final class FloodGenerator implements AutoCloseable {
         }
     }
 
-    /** Asks the media driver for one connection after the other, and gives them all back when the last of many is there. */
+    /** Adds publications one by one, and removes them all once the last is ready. */
     private void crowd() {
         if (connections.size() < CROWD) {
             connections.addLong(
@@ -199,12 +197,12 @@ final class FloodGenerator implements AutoCloseable {
         return bytes;
     }
 
-    /** Serial of the highest token that it made. @return the laboratory goes on above it */
+    /** Returns the serial of its highest token. The next flood starts above it. */
     long serial() {
         return serial;
     }
 
-    /** Requests that were sent. @return count */
+    /** Returns the number of requests sent. */
     long sent() {
         return sent;
     }

@@ -21,11 +21,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A client that speaks the wire by hand, minds no rule of the client library, and waits for no answer.
- *
- * <p>One thread.
- */
+/** A client that encodes requests itself, ignores the client library's rules and waits for no response. One thread. */
 final class WireClient implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 256;
 
@@ -45,12 +41,7 @@ final class WireClient implements AutoCloseable {
     private boolean isReplayed;
     private long answered;
 
-    /**
-     * Asks the media driver for both streams of a session.
-     *
-     * @param aeron client of the gateway's media driver
-     * @param clientId that it gives itself
-     */
+    /** Adds both streams of a session to the media driver of the gateway. */
     WireClient(final Aeron aeron, final long clientId) {
         this(aeron, clientId, GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID);
     }
@@ -62,12 +53,12 @@ final class WireClient implements AutoCloseable {
                 "aeron:ipc?term-length=1m|response-correlation-id=" + answers.registrationId(), requestsId);
     }
 
-    /** One that has records replayed. @param aeron client of the gateway's media driver @param clientId that it gives itself */
+    /** Creates a client on the replay streams. */
     static WireClient replaying(final Aeron aeron, final long clientId) {
         return new WireClient(aeron, clientId, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID);
     }
 
-    /** Whether the gateway listens to it. @return false before and after */
+    /** Returns whether both streams are connected. */
     boolean isHeard() {
         return requests.isConnected() && answers.isConnected();
     }
@@ -134,7 +125,7 @@ final class WireClient implements AutoCloseable {
         return requests.offer(buffer, 0, length) > 0;
     }
 
-    /** Takes answers, and forgets them. @return how many there were */
+    /** Polls and discards responses, and returns the number of fragments. */
     int drain() {
         return answers.poll(assembler, FRAGMENT_LIMIT);
     }
@@ -149,22 +140,22 @@ final class WireClient implements AutoCloseable {
         isReplayed |= answer.templateId() == ReplayEndedDecoder.TEMPLATE_ID;
     }
 
-    /** Handle of the resource that it opened last. @return -1 if there is none */
+    /** Returns the handle of the last opened resource, or -1. */
     int handle() {
         return handle;
     }
 
-    /** Whether the resource that it opened last has records. @return false if there is none */
+    /** Returns whether the last opened resource has records. */
     boolean hasHistory() {
         return hasHistory;
     }
 
-    /** Whether its replay is over, by whatever verdict. @return false before that */
+    /** Returns whether its replay has ended, with any verdict. */
     boolean isReplayed() {
         return isReplayed || isAsked && !requests.isConnected();
     }
 
-    /** Answers that were taken. @return count */
+    /** Returns the number of responses received. */
     long answered() {
         return answered;
     }

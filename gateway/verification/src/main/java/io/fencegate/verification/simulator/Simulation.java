@@ -41,13 +41,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One world, from its beginning to its end: carries out a plan, lets everything heal, lets every client ask once more, and
- * reads the journal. One seed decides all of it.
- *
- * <p>One thread.
+ * One simulation run. It executes a plan, ends all faults, lets every client make one more request, and reads the
+ * journal. The seed determines all of it. One thread.
  */
 public final class Simulation {
-    /** How long a world goes on after everything has healed. */
+    /** How long a run continues after all faults have ended. */
     public static final long HEALED_NS = 28_000_000_000L;
 
     private static final long WRITE_TIMEOUT_NS = 8_000_000_000L;
@@ -136,12 +134,7 @@ public final class Simulation {
         return new SingleDeployment(single, scheduler, random, counters, history);
     }
 
-    /**
-     * Carries out a plan.
-     *
-     * @param plan of a seed, or what is left of it
-     * @return what was seen
-     */
+    /** Executes a plan, which may be a shrunk one, and returns what was recorded. */
     public static Outcome run(final Plan plan) {
         final Simulation simulation = new Simulation(plan);
         try {
@@ -213,7 +206,7 @@ public final class Simulation {
         history.add(Event.at(scheduler.nowNs(), "world", EventKind.HEALED));
     }
 
-    /** Everything is well again: whoever asks gets an answer, and whoever is granted a lease can write. */
+    /** Checks liveness after the faults: every request must get a response, and every holder must be able to write. */
     private void probe() {
         inits.forEach(InitClient::repeatAll);
         for (int i = 0; i < settings.resources(); i++) {
@@ -356,7 +349,7 @@ public final class Simulation {
         }
     }
 
-    /** By the token of a grant that is known, or by one that is a term ahead; or with a proof that is none. */
+    /** Raises the floor to a known token or to one a term ahead, or tries to with a false proof. */
     private void raiseFloor(final SimulatedClient client, final String resource, final long amount) {
         long token = Token.of(1, 1);
         for (final SimulatedClient holder : clients) {
@@ -370,7 +363,7 @@ public final class Simulation {
         }
     }
 
-    /** Always by the same client, who knows the limits from the time before. */
+    /** One client changes all limits, because it knows them from its previous request. */
     private void changeLimit(final int which, final long amount) {
         final LeaseLimit limit = LeaseLimit.values()[which % LeaseLimit.values().length];
         clients.get(0).operator().changeLimit(limit, RunSettings.valueOf(limit, amount));
@@ -420,7 +413,7 @@ public final class Simulation {
         intruder.forge(resource, known);
     }
 
-    /** Clocks of nodes tell the time of the day, and jump both ways; those of gateway and clients only ever rise. */
+    /** The nodes' wall clocks jump both ways. The monotonic clocks of gateways and clients only jump ahead. */
     private void jumpClock(final Stimulus stimulus, final SimulatedClient client) {
         final long amountMs = stimulus.amount();
         final Actor riser = stimulus.resource() % 3 == 0 ? gateway.target(stimulus) : client;

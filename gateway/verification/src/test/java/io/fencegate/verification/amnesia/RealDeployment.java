@@ -16,9 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/**
- * A real sequencer, a real gateway that outlives its memory, and real clients. One thread.
- */
+/** A real sequencer that can lose its state, with a real gateway and real clients. One thread. */
 final class RealDeployment implements AutoCloseable {
     static final SealKey.Source KEYS = SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"));
     static final SealKey.Source NO_KEYS = SealKey.Source.of();

@@ -21,8 +21,8 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /**
- * A sequencer, a gateway and clients as plainly as the rules can be said, with answers that are late or lost, crashes and
- * losses of power, by chance: makes histories that are legal because nothing else can happen here.
+ * A minimal sequencer, gateway and clients, with random delays, lost responses, crashes and power losses. Its histories
+ * are legal by construction.
  */
 final class ReferenceSystem {
     private static final String[] RESOURCES = {"orders", "stock"};

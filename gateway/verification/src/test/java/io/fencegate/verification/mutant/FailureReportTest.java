@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** Who breaks a property is told the seed, the shortest list of what has to be done to the world, and a timeline. */
+/** The report of a failed run has its seed, a shrunk list of stimuli and a timeline. */
 class FailureReportTest {
     private static final Mutant FAULT = Mutants.ALL.get(0);
 

@@ -9,8 +9,8 @@ import java.util.Locale;
  * @param mutant the fault
  * @param property that broke
  * @param sentence what happened
- * @param seed whose world broke first
- * @param whole how much was done to that world
+ * @param seed whose run broke first
+ * @param whole how much was done to that run
  * @param shrunk how much has to be done to it
  * @param others properties that seeds before it broke first
  */
@@ -38,7 +38,7 @@ record Finding(
                     finding.sentence.replace("|", "\\|")));
         }
         return List.of(
-                "# Controls: faults planted in the shipped classes, and what finds them",
+                "# Mutants: faults planted in the shipped classes, and what finds them",
                 "",
                 "| fault | found by | property | first seed | seeds needed | shrunk list | seeds before that broke another | what was seen |",
                 "|---|---|---|---|---|---|---|---|",

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param name what is wrong, for people
  * @param property that it must break
- * @param from seed to begin at: one whose world has what the fault needs is not far
+ * @param from seed to begin at: one whose run has what the fault needs is not far
  * @param bound on how many seeds in a row it may take
  * @param mode of the simulation that finds it
  * @param patches that plant it; more than one where a second rule behind the first would hide it

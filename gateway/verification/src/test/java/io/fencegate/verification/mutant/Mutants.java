@@ -2,9 +2,7 @@ package io.fencegate.verification.mutant;
 
 import java.util.List;
 
-/**
- * The faults: what storage systems have got wrong before, planted into one method each. Immutable; any thread.
- */
+/** Mutants of a single gateway, the sequencer and the client: known mistakes of storage systems. Immutable. */
 final class Mutants {
     private static final String CEILING = "io.fencegate.core.fence.TokenCeiling";
     private static final String CEILING_RECOVERY = "io.fencegate.journal.recovery.CeilingRecovery";

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each planted fault is found, and called by the property that it breaks; the same worlds without it are sound. What is
- * found, and how soon, is written to {@code target/controls.md}.
+ * Each mutant violates the expected property, and the same seeds pass without it. The results are written to {@code
+ * target/mutants.md}.
  */
 @Tag("system")
 class MutantsTest {
@@ -134,7 +134,7 @@ class MutantsTest {
 
     @AfterAll
     static void writeTable() throws IOException {
-        final Path table = Path.of("target", "controls.md");
+        final Path table = Path.of("target", "mutants.md");
         Files.createDirectories(table.getParent());
         Files.write(table, Finding.table(FINDINGS));
     }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Asks the simulator about one seed, among classes that may be patched. Who asks from outside them understands only what is
- * the JDK's.
+ * Runs one seed with classes that may be patched. It uses only JDK types, because its caller has another class loader.
+ * A request is the name of a {@link SimulationMode}, a space and a question.
  */
 public final class Probe implements BiFunction<Long, String, List<String>> {
     /** Tells property and sentence of what breaks first; nothing if all properties hold. */
-    static final String CHECK = "judge";
+    static final String CHECK = "check";
 
     /** Tells property, sentence, length of the whole list, length of the shrunk one, and what that breaks. */
     static final String SHRINK = "shrink";

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A world in which a scenario is played: a sequencer, a gateway, and actors who appear when they act first. It tells what its
- * actors are told; whether that is right, {@link ScenarioRunner} judges.
- *
- * <p>One thread.
+ * A sequencer, a gateway and clients on which a scenario runs. A client is created by its first step. The fixture
+ * returns the responses, and {@link ScenarioRunner} checks them. One thread.
  */
 public interface Fixture extends AutoCloseable {
     /**
@@ -67,24 +65,24 @@ public interface Fixture extends AutoCloseable {
     long clientId(String actor);
 
     /**
-     * What is observed: who plays the scenario writes down here what actors ask and are told, the world what can be seen of
+     * What is observed: who plays the scenario writes down here what actors ask and are told, the fixture what can be seen of
      * its inside.
      *
      * @return the history, always the same one
      */
     History history();
 
-    /** What time it is in this world. @return nanoseconds that never fall */
+    /** What time it is in this fixture. @return nanoseconds that never fall */
     long nowNs();
 
     /**
-     * Ends the world and reads the gateway's journal: nothing is asked after that.
+     * Ends the fixture and reads the gateway's journal: nothing is asked after that.
      *
      * @return fences and writes in the order of their positions
      */
     List<JournalRecord> journal();
 
-    /** Gives back what the world is made of. */
+    /** Gives back what the fixture is made of. */
     @Override
     void close();
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Holds what was observed of a scenario to every property: what a scenario tells line by line must also hold as a whole. */
+/** Runs all checkers on a scenario's history. */
 public final class HistoryAssertions {
     private static final List<Property> LOOKED_AT = List.of(Property.S1, Property.S3);
 

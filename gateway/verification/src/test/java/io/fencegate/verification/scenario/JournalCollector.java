@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Takes the records of a journal as a scenario tells them. One thread. */
+/** Collects a journal's fences and writes. One thread. */
 public final class JournalCollector implements RecordHandler {
     private final Function<RecordView, String> payloads;
     private final Map<Integer, String> names = new HashMap<>();

@@ -1,7 +1,7 @@
 package io.fencegate.verification.scenario;
 
 /**
- * A record that stands in the journal when a scenario is over.
+ * A record in the journal at the end of a scenario.
  *
  * <p>Immutable; any thread.
  *

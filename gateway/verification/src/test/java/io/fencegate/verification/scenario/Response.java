@@ -4,10 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An answer, as the actor was told it: a word, and facts. Tokens and clients are told apart from other facts, as
- * scenarios call them by names of their own.
- *
- * <p>One thread.
+ * A response as a word and named fields. Tokens and clients are kept apart from the other fields, because scenarios
+ * refer to them by names of their own. One thread.
  */
 public final class Response {
     /** The word for no answer. */

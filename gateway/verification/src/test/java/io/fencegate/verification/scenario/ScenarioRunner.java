@@ -16,11 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Plays a scenario on a fixture, and says where it is not true.
- *
- * <p>One thread.
- */
+/** Runs a scenario on a fixture, and compares each response with the expected one. One thread. */
 public final class ScenarioRunner {
     private static final long TTL_DEFAULT_MS = 60_000;
     private static final Set<String> GRANTS = Set.of(LeaseVerdict.GRANTED.name(), LeaseVerdict.REVOKED.name());
@@ -43,13 +39,9 @@ public final class ScenarioRunner {
     }
 
     /**
-     * Plays a scenario to its end.
+     * Runs a scenario on a new fixture, and returns its history.
      *
-     * @param scenario that can be played there
-     * @param kind of the fixture
-     * @param fixture where nothing has happened yet
-     * @return what was observed, for the checkers
-     * @throws ScenarioException at the first line that is not true
+     * @throws ScenarioException at the first step that fails
      */
     public static History play(final Scenario scenario, final FixtureKind kind, final Fixture fixture) {
         return new ScenarioRunner(scenario, kind, fixture).play();

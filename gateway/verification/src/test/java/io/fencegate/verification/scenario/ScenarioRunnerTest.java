@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A scenario that is not true is found out, with file, line, what was expected and what was; so is one that says nothing. */
+/** A wrong or invalid scenario fails, with its file, its line, and the expected and actual result. */
 final class ScenarioRunnerTest {
     private static final String BEGINNING = """
             # three lines

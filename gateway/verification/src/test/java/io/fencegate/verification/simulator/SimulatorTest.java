@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The shipped state machines live through the worlds of many seeds, and every property holds in each. */
+/** Every property holds for a single gateway, in runs that reach every kind of fault. */
 class SimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 400;
 

@@ -15,17 +15,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * S5 while it goes on: no answer tells less than an earlier one told before it was asked for, and no answer tells of a
- * record before that is appended, and at level {@code disk} synced, where the gateway is seen.
- *
- * <p>One thread.
+ * Checks S5 during a run. No response reports less than one that was received before its request was sent. If the
+ * history has the events of the gateway, no response reports a record before it is appended, or at level {@code disk}
+ * before it is synced. One thread.
  */
 public final class MonotonicResponses implements Checker {
     private record Stream(String resource, long token) {}
 
     private record Place(String resource, long generation, long position) {}
 
-    /** What had been told when a call began. */
+    /** What had been reported when a call began. */
     private record Before(Event place, Event sequence, long sequenceTold) {}
 
     private final Map<String, Event> places = new HashMap<>();
@@ -42,7 +41,7 @@ public final class MonotonicResponses implements Checker {
     private final Findings findings;
     private long lostAt = -1;
 
-    /** Begins. @param scene of the history @param findings that are added to */
+    /** Creates a checker that adds to the findings. */
     public MonotonicResponses(final Scene scene, final Findings findings) {
         this.scene = scene;
         this.findings = findings;

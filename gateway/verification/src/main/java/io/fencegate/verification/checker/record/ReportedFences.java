@@ -11,18 +11,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * S3 as callers see it: after an answer that told of a fence, nothing with a lower token is asked for and accepted.
+ * Checks S3 from the responses: once one has reported a fence, no later request with a lower token is accepted.
  *
- * <p>A success tells of a fence that is on disk for ever. A refusal may tell of one that is not on disk yet: until then, a
- * gateway that loses its power forgets it, and may take the older holder back. So what only refusals told counts up to the
- * next loss of power, and counts again only if told by an answer that cannot have been on its way during it.
- *
- * <p>One thread.
+ * <p>A success reports a durable fence. A refusal may report one that is not synced yet, and which a power loss may
+ * erase. So a fence that only refusals have reported counts until the next power loss. It counts again only after a
+ * response that cannot have been in flight during that loss. One thread.
  */
 public final class ReportedFences implements Checker {
     private record Fence(long token, Event toldBy, long lossCount) {}
 
-    /** What had been told when a call began. */
+    /** What had been reported when a call began. */
     private record Before(Fence synced, Fence refused) {}
 
     /** The calls of one actor. */
@@ -42,7 +40,7 @@ public final class ReportedFences implements Checker {
     private long lossCount;
     private long directoryLostAt = -1;
 
-    /** Begins. @param scene of the history @param findings that are added to */
+    /** Creates a checker that adds to the findings. */
     public ReportedFences(final Scene scene, final Findings findings) {
         this.scene = scene;
         this.findings = findings;
@@ -95,7 +93,7 @@ public final class ReportedFences implements Checker {
         remember(call, end, !actor.isLate && lossCount == actor.lossSeen);
     }
 
-    /** Whether an answer to this actor may have been on its way when power was lost, is known at its next event. */
+    /** An actor's first event after a power loss shows whether it had a call in flight. */
     private Actor actorOf(final Event event) {
         final Actor actor = actors.computeIfAbsent(event.actor(), name -> new Actor());
         if (actor.lossSeen < lossCount) {

@@ -80,7 +80,7 @@ public final class CheckInChecker {
             JournalSummary journal,
             FenceChecker.Past fences) {}
 
-    /** Creates a checker that reads the sequencer's faults from the tally, and adds S3 to the findings. */
+    /** Creates a checker that reads the sequencer's faults from the counters, and adds S3 to the findings. */
     public CheckInChecker(final Scheduler scheduler, final FaultCounters counters, final Findings findings) {
         this.scheduler = scheduler;
         this.counters = counters;

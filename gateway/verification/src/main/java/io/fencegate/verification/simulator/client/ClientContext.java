@@ -9,10 +9,10 @@ import io.fencegate.verification.simulator.environment.Scheduler;
 import java.util.List;
 
 /**
- * What a client finds around it. Immutable.
+ * What the clients of a run share. Immutable.
  *
- * @param scheduler of the world
- * @param network of the world
+ * @param scheduler of the run
+ * @param network of the run
  * @param nodes of the sequencer
  * @param gateways the single gateway, or the members of a replicated one
  * @param history that calls are written into

@@ -15,9 +15,8 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Somebody who has no lease and lies: opens with seals of his own making or of others, and says again what he overheard.
- *
- * <p>One thread.
+ * A client without a lease. It opens with forged or stolen seals, and replays requests that it has overheard. One
+ * thread.
  */
 public final class Intruder extends Actor {
     private static final long LOWEST_TOKEN = 1;
@@ -35,12 +34,7 @@ public final class Intruder extends Actor {
     private long helloClientId;
     private int member;
 
-    /**
-     * A stranger that is silent yet.
-     *
-     * @param context that it lives in
-     * @param random of what it makes up
-     */
+    /** Creates an idle intruder. */
     public Intruder(final ClientContext context, final SeededRandom random) {
         super("stranger", context.scheduler());
         this.context = context;
@@ -48,7 +42,7 @@ public final class Intruder extends Actor {
         this.clientId = random.bits() | 1;
     }
 
-    /** Opens with what no sequencer granted. @param resource to open @param known a grant that it has seen; null if none */
+    /** Opens with a forged grant. {@code known} is a real grant that it has seen, or null. */
     public void forge(final String resource, final Grant known) {
         context.counters().count(FaultKind.FORGED_OPEN);
         final long token = known == null ? random.between(1, 1L << 42) : known.token() + random.below(3);
@@ -73,7 +67,7 @@ public final class Intruder extends Actor {
         isLurking = true;
     }
 
-    /** The sequencer says something to somebody, and this one hears it first. @param message encoded */
+    /** Receives an encoded response of the sequencer, before the client that it is meant for. */
     public void overhear(final byte[] message) {
         final UnsafeBuffer buffer = new UnsafeBuffer(message);
         header.wrap(buffer, 0);
@@ -89,7 +83,7 @@ public final class Intruder extends Actor {
         connection.requests().send(Request.open(connection, 2, clientId, resource, token, seal));
     }
 
-    /** Says again what it overheard, in order. @param overheard requests of others */
+    /** Replays a random suffix of the overheard requests, in order. */
     public void replay(final List<Request> overheard) {
         if (overheard.isEmpty()) {
             return;

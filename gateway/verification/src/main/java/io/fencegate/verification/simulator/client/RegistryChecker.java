@@ -32,7 +32,7 @@ public final class RegistryChecker {
     /** A request, with the number of log losses and the acknowledged journals at its start. */
     record Call(JournalChange change, long losses, Set<JournalEntry> acknowledged) {}
 
-    /** Creates a checker that reads the sequencer's faults from the tally, and counts its own coverage there. */
+    /** Creates a checker that reads the sequencer's faults from the counters, and counts its own coverage there. */
     public RegistryChecker(final FaultCounters counters) {
         this.counters = counters;
     }

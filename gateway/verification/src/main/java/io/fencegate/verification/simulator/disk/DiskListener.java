@@ -37,7 +37,7 @@ public interface DiskListener {
 
     /** Recovery has left out a batch whose first record was intact. */
     default void onBatchTorn() {
-        // Only a tally needs it.
+        // Only a counters needs it.
     }
 
     /** A fence was reclaimed. */

@@ -372,7 +372,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
 
     @Override
     public void requestSync(final long wanted) {
-        // The sync agent of this world looks for itself.
+        // The sync agent of this run looks for itself.
     }
 
     @Override

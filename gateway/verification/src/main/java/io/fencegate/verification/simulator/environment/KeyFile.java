@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The file of the seals' keys, the same on every machine of the world at every moment.
+ * The file of the seals' keys, the same on every machine of the run at every moment.
  *
  * <p>One thread.
  */

@@ -19,7 +19,7 @@ public final class Network {
     /**
      * A whole network.
      *
-     * @param scheduler of the world
+     * @param scheduler of the run
      * @param settings of all ways
      * @param random of delays and losses
      * @param counters of what went wrong

@@ -3,45 +3,30 @@ package io.fencegate.verification.simulator.environment;
 import java.util.PriorityQueue;
 
 /**
- * Virtual time, and what happens when. Things due at one instant happen in the order in which they were put down.
- *
- * <p>One thread.
+ * Virtual time and its queue of events. Events that are due at the same instant run in the order of their scheduling.
+ * One thread.
  */
 public final class Scheduler {
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
     private long nowNs;
     private long count;
 
-    /** The time. @return nanoseconds since the simulation began */
+    /** {@return nanoseconds since the simulation began} */
     public long nowNs() {
         return nowNs;
     }
 
-    /**
-     * Puts something down.
-     *
-     * @param atNs when it happens; not before now
-     * @param what happens
-     */
+    /** Schedules an event at a time, or now if that has passed. */
     public void at(final long atNs, final Runnable what) {
         entries.add(new Entry(Math.max(atNs, nowNs), count++, what));
     }
 
-    /**
-     * Puts something down.
-     *
-     * @param delayNs from now, not negative
-     * @param what happens
-     */
+    /** Schedules an event after a delay, which is not negative. */
     public void after(final long delayNs, final Runnable what) {
         at(nowNs + delayNs, what);
     }
 
-    /**
-     * Lets everything happen that is due, and moves time on.
-     *
-     * @param untilNs when to stop
-     */
+    /** Runs all events that are due until a time, and advances the clock to it. */
     public void runUntil(final long untilNs) {
         while (!entries.isEmpty() && entries.peek().atNs <= untilNs) {
             final Entry entry = entries.poll();
@@ -51,7 +36,7 @@ public final class Scheduler {
         nowNs = Math.max(nowNs, untilNs);
     }
 
-    /** One thing to happen. */
+    /** A scheduled event. */
     private record Entry(long atNs, long number, Runnable what) implements Comparable<Entry> {
         @Override
         public int compareTo(final Entry other) {

@@ -4,56 +4,48 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Everything that is left to chance, decided by a seed. Uses of {@link Random} only what its documentation fixes, so that
- * every JDK draws the same.
- *
- * <p>One thread.
+ * The random numbers of a run. It uses only those methods of {@link Random} whose algorithm is specified, so every JDK
+ * draws the same numbers. One thread.
  */
 public final class SeededRandom {
     private final long seed;
     private final Random random;
 
-    /**
-     * Draws from a seed.
-     *
-     * @param seed decides all draws
-     */
+    /** Creates the generator of a seed. */
     public SeededRandom(final long seed) {
         this.seed = seed;
         this.random = new Random(seed);
     }
 
     /**
-     * Chance for one part of the world, so that what happens in one part does not change what is drawn in another.
-     *
-     * @param part named
-     * @return decided by this seed and the name
+     * Returns an independent generator for a named part of the run, so that draws in one part do not shift those in
+     * another. It depends only on the seed and the name.
      */
     public SeededRandom of(final String part) {
         return new SeededRandom(seed * 0x9E3779B97F4A7C15L + part.hashCode());
     }
 
-    /** Draws a count. @param bound positive @return from 0, below the bound */
+    /** {@return a number from 0 to below a positive bound} */
     public int below(final int bound) {
         return random.nextInt(bound);
     }
 
-    /** Draws a number. @param low least @param high greatest @return both included */
+    /** {@return a number between two bounds, both included} */
     public long between(final long low, final long high) {
         return low + Math.floorMod(random.nextLong(), high - low + 1);
     }
 
-    /** Draws yes or no. @param percent of yes, 0 to 100 @return yes or no */
+    /** {@return true with a probability of 0 to 100 percent} */
     public boolean once(final int percent) {
         return random.nextInt(100) < percent;
     }
 
-    /** Draws one of several. @param choices not empty @return one of them */
+    /** {@return an element of a list that is not empty} */
     public <T> T pick(final List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** Draws any number. @return 64 bits */
+    /** {@return 64 random bits} */
     public long bits() {
         return random.nextLong();
     }

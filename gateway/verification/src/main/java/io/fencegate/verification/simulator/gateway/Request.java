@@ -1,7 +1,7 @@
 package io.fencegate.verification.simulator.gateway;
 
 /**
- * What a client says to the gateway. Fields that its kind does not have are 0 or null. Immutable.
+ * A client's request to the gateway. Fields that its kind does not have are 0 or null. Immutable.
  *
  * @param kind of the message
  * @param connection that it comes over
@@ -97,7 +97,7 @@ public record Request(
         return new Request(Kind.WRITE, connection, 0, clientId, null, token, 0, handle, sequence, crc, payload, null);
     }
 
-    /** The same request, said by somebody else. @param other connection that it comes over @return with the same contents */
+    /** {@return the same request on another connection} */
     public Request over(final Connection other) {
         return new Request(
                 kind,

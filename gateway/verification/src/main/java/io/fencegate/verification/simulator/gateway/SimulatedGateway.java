@@ -89,7 +89,7 @@ public final class SimulatedGateway extends Actor {
     /**
      * A gateway that is not started.
      *
-     * @param scheduler of the world
+     * @param scheduler of the run
      * @param settings of the gateway
      * @param random of its syncs, starts and losses
      * @param counters of what went wrong

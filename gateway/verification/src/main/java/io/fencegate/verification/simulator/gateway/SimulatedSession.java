@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One client as the simulated line turns to it: its requests as they arrived, its session, and the way back. One thread. */
+/** A client's connection as the gateway's event loop sees it: its queued requests and its session. One thread. */
 final class SimulatedSession implements SessionConnection {
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private final OpenRequest open = new OpenRequest();

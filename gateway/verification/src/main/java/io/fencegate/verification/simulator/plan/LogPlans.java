@@ -4,7 +4,7 @@ import io.fencegate.verification.simulator.environment.SeededRandom;
 import java.util.List;
 
 /**
- * Adds batches, trims, snapshots and readers to some plans. It draws from a chance of its own, so the other plans do not
+ * Adds batches, trims, snapshots and readers to some plans. It draws from a generator of its own, so the other plans do not
  * depend on it.
  *
  * <p>Pure functions; any thread.

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * What a seed decides before anything happens: how the world is set up, and what is done to it, when. Each seed switches
- * a random part of the faults on, so that rare ones are not drowned by others.
+ * The settings of a run and its timed stimuli, both drawn from the seed. Each seed enables a random subset of the
+ * faults, so that frequent faults do not mask rare ones.
  *
  * <p>Immutable; any thread.
  *
  * @param seed that decides everything, also whatever happens by chance while the plan is carried out
- * @param settings of the world
+ * @param settings of the run
  * @param stimuli in the order of their times
  */
 public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
@@ -31,12 +31,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
     private static final int INITS_PERCENT = 20;
     private static final int INITS_MAX = 40;
 
-    /**
-     * Draws a plan.
-     *
-     * @param seed any number
-     * @return always the same of the same seed
-     */
+    /** {@return the plan of a seed for a single gateway} */
     public static Plan of(final long seed) {
         final SeededRandom random = new SeededRandom(seed).of("plan");
         final RunSettings settings = RunSettings.draw(random);
@@ -67,7 +62,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
         return new Plan(seed, settings.withCeiling(new SeededRandom(seed).of("ceiling")), List.copyOf(stimuli));
     }
 
-    /** By a chance of their own, so that worlds without them are as they would be. */
+    /** These stimuli have a generator of their own, so they do not shift the other draws. */
     private static void addAlone(
             final StimulusKind kind,
             final int percent,
@@ -127,7 +122,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
         };
     }
 
-    /** The same world, with less done to it. @param fewer stimuli @return a plan of the same seed */
+    /** {@return a plan with the same seed and settings, and other stimuli} */
     public Plan with(final List<Stimulus> fewer) {
         return new Plan(seed, settings, List.copyOf(fewer));
     }
@@ -149,7 +144,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
                 .anyMatch(this::has);
     }
 
-    /** When the last stimulus is over. @return in nanoseconds */
+    /** {@return the time of the last stimulus, in nanoseconds} */
     public long endNs() {
         return stimuli.isEmpty() ? 0 : stimuli.get(stimuli.size() - 1).atNs();
     }

@@ -17,13 +17,13 @@ import io.fencegate.verification.simulator.replica.ReplicaSettings;
 import io.fencegate.verification.simulator.sequencer.ClusterSettings;
 
 /**
- * How one world is set up. Immutable.
+ * The settings of one simulation run. Immutable.
  *
  * @param clients processes that link the client library
  * @param resources that they fight for
  * @param ttlMs of the leases
  * @param zombiePercent of clients that go on when their lease is lost
- * @param network of the world
+ * @param network of the run
  * @param cluster the sequencer
  * @param gateway the gateway
  * @param times of the clients' calls
@@ -148,28 +148,17 @@ public record RunSettings(
                 random.once(20) ? random.below(30) : 0);
     }
 
-    /** Names of the resources. @param index of one @return its name */
+    /** {@return the name of a resource; the index is taken modulo their number} */
     public String resource(final int index) {
         return "orders/" + (char) ('a' + Math.floorMod(index, resources));
     }
 
-    /**
-     * A value that a limit may have in any world.
-     *
-     * @param limit which
-     * @param amount any number from 0
-     * @return from that of a tight world to that of a wide one
-     */
+    /** Maps an amount from 0 to a value of a limit, between its tightest and its widest setting. */
     public static long valueOf(final LeaseLimit limit, final long amount) {
         return TIGHT.valueOf(limit) + amount % (WIDE.valueOf(limit) - TIGHT.valueOf(limit) + 1);
     }
 
-    /**
-     * What checkers must know of the world.
-     *
-     * @param isReplayed whether a stranger repeats what it overheard
-     * @return the header of its history
-     */
+    /** Returns the header of the history. {@code isReplayed} is true if an intruder replays requests. */
     public HistoryHeader header(final boolean isReplayed) {
         return new HistoryHeader(
                 replicas.isReplicated() || gateway.disk().isSyncedFirst() ? Durability.DISK : Durability.PROCESS,

@@ -3,7 +3,7 @@ package io.fencegate.verification.simulator.plan;
 import java.util.Locale;
 
 /**
- * One thing that is done to the world. Immutable.
+ * One thing that is done to the run. Immutable.
  *
  * @param atNs when
  * @param kind what

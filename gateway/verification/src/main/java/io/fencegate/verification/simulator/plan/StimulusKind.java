@@ -16,9 +16,9 @@ public enum StimulusKind {
     REVOKE(true, 3),
     /** A client goes on with another one's ticket. */
     SHARE_TICKET(true, 3),
-    /** A stranger says again what it overheard. */
+    /** An intruder says again what it overheard. */
     REPLAY(true, 4),
-    /** A stranger opens with a seal of its own making, or with another client's. */
+    /** An intruder opens with a seal of its own making, or with another client's. */
     FORGE(true, 4),
     /** A client's process dies; another one takes its place. */
     CRASH_CLIENT(true, 4),

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One world, and what the checkers say of it. Immutable.
+ * A simulation run and the result of its checks. Immutable.
  *
- * @param outcome of the world
- * @param findings of the checkers; null if the world broke down
- * @param failure the first property that is broken; null if all hold
+ * @param outcome what the run recorded
+ * @param findings of the checkers; null if the run ended in a broken state
+ * @param failure the first violated property; null if all hold
  */
 public record CheckedRun(Outcome outcome, Findings findings, Failure failure) {
     /** Name of the property that no process stops itself, no exception escapes, and nodes agree. */
@@ -29,12 +29,7 @@ public record CheckedRun(Outcome outcome, Findings findings, Failure failure) {
     private static final long BOUND_NS = 20_000_000_000L;
     private static final int CALLS_MAX = 14;
 
-    /**
-     * Carries a plan out and judges it.
-     *
-     * @param plan of a world
-     * @return the judgement
-     */
+    /** Runs a plan and checks its history. */
     public static CheckedRun of(final Plan plan) {
         final Outcome outcome = Simulation.run(plan);
         final Findings findings = outcome.findings();
@@ -54,7 +49,7 @@ public record CheckedRun(Outcome outcome, Findings findings, Failure failure) {
         return new CheckedRun(outcome, findings, new Failure(first.property().name(), first.sentence(), first.events()));
     }
 
-    /** The order of a resource's calls is looked for where they are few: the search may grow exponentially. */
+    /** Searches for a linearization only if a resource has few calls, because the search is exponential. */
     private static void linearize(final Outcome outcome, final Findings findings) {
         final Map<String, Integer> calls = new TreeMap<>();
         for (final Event event : outcome.history().events()) {
@@ -80,7 +75,7 @@ public record CheckedRun(Outcome outcome, Findings findings, Failure failure) {
         });
     }
 
-    /** How many facts of a property were checked. @param property of the checkers @return from 0 */
+    /** {@return the number of checks that were made of a property} */
     public long checked(final Property property) {
         return findings == null ? 0 : findings.checkedCount(property);
     }

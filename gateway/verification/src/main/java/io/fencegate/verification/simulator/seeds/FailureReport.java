@@ -5,18 +5,13 @@ import io.fencegate.verification.simulator.plan.Stimulus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells people of a breach: the seed, the shortest list of what has to be done to the world, and how it came about. */
+/** Formats a failed run: its seed, a shrunk list of stimuli that reproduces the failure, and a timeline. */
 public final class FailureReport {
     private static final int SHRINK_RUNS_MAX = 400;
 
     private FailureReport() {}
 
-    /**
-     * Shrinks and draws.
-     *
-     * @param broken judgement of a seed
-     * @return lines of text
-     */
+    /** Shrinks the plan of a failed run, and returns the lines of its report. */
     public static List<String> of(final CheckedRun broken) {
         final int whole = broken.outcome().plan().stimuli().size();
         final CheckedRun shortest = Shrinker.shrink(broken, SHRINK_RUNS_MAX);

@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Judges the worlds of consecutive seeds, on several threads, until all are done or one breaks a property.
- *
- * <p>Any thread looks on; each world has one thread of its own.
- */
+/** Runs and checks consecutive seeds on several threads, until all have passed or one fails. Thread-safe. */
 public final class SeedRun {
     private final SeedTotals totals = new SeedTotals();
     private final AtomicLong next;
@@ -20,20 +16,14 @@ public final class SeedRun {
     private final long end;
     private final SimulationMode mode;
 
-    /**
-     * A run that has not begun.
-     *
-     * @param mode draws the plan of a seed
-     * @param from first seed
-     * @param seeds how many
-     */
+    /** Prepares {@code seeds} runs, starting with the seed {@code from}. */
     public SeedRun(final SimulationMode mode, final long from, final long seeds) {
         this.mode = mode;
         next = new AtomicLong(from);
         end = from + seeds;
     }
 
-    /** Begins. @param threadCount worlds at a time */
+    /** Starts the threads, each of which runs one seed at a time. */
     public void start(final int threadCount) {
         for (int i = 0; i < threadCount; i++) {
             final Thread thread = new Thread(this::runSeeds, "seeds-" + i);
@@ -50,7 +40,7 @@ public final class SeedRun {
                 final CheckedRun checked = CheckedRun.of(mode.plan(seed));
                 totals.add(checked);
                 if (checked.failure() != null) {
-                    // Of two that break at once, the lower seed is told: the same whatever the threads do.
+                    // The lower of two failed seeds is reported, so the result does not depend on the threads.
                     broken.accumulateAndGet(
                             checked,
                             (a, b) -> a == null
@@ -66,13 +56,7 @@ public final class SeedRun {
         }
     }
 
-    /**
-     * Waits for the end.
-     *
-     * @param timeMs at most, positive
-     * @return true if it has ended
-     * @throws InterruptedException if the waiting thread is interrupted
-     */
+    /** Waits up to a positive time for each thread, and returns whether all have ended. */
     public boolean await(final long timeMs) throws InterruptedException {
         for (final Thread thread : threads) {
             thread.join(timeMs);
@@ -86,12 +70,12 @@ public final class SeedRun {
         return true;
     }
 
-    /** Judgement of the lowest seed that broke a property. @return null if none has */
+    /** {@return the failed run with the lowest seed, or null} */
     public CheckedRun broken() {
         return broken.get();
     }
 
-    /** What the seeds so far add up to. @return the tally */
+    /** {@return the sums over the finished runs} */
     public SeedTotals totals() {
         return totals;
     }

@@ -5,7 +5,7 @@ import io.fencegate.verification.simulator.environment.FaultCounters;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What many seeds add up to. Guarded by itself; any thread. */
+/** The sums over the runs of many seeds. Thread-safe. */
 public final class SeedTotals {
     private final FaultCounters faults = new FaultCounters();
     private final Map<Property, Long> checked = new EnumMap<>(Property.class);
@@ -23,27 +23,27 @@ public final class SeedTotals {
         }
     }
 
-    /** Worlds so far. @return count */
+    /** {@return the number of finished runs} */
     public synchronized long seeds() {
         return seeds;
     }
 
-    /** How long they lived together. @return nanoseconds of virtual time */
+    /** {@return their total virtual time, in nanoseconds} */
     public synchronized long virtualNs() {
         return virtualNs;
     }
 
-    /** Events in their histories. @return count */
+    /** {@return the number of events in their histories} */
     public synchronized long events() {
         return events;
     }
 
-    /** What went wrong in them. @return once all are judged */
+    /** {@return their fault counts, which may be read once all runs have finished} */
     public synchronized FaultCounters faults() {
         return faults;
     }
 
-    /** How many facts of a property were checked. @param property of the checkers @return count */
+    /** {@return the number of checks that were made of a property} */
     public synchronized long checked(final Property property) {
         return checked.getOrDefault(property, 0L);
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Leaves out of a plan what its breach does not need: halves, quarters, … and at last single stimuli, as long as the same
+ * Leaves out of a plan what its failure does not need: halves, quarters, … and at last single stimuli, as long as the same
  * property breaks (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002).
  *
  * <p>One thread.
@@ -25,9 +25,9 @@ public final class Shrinker {
     /**
      * Shrinks a plan.
      *
-     * @param broken judgement of the whole plan
-     * @param runsMax worlds to try at most
-     * @return judgement of the shortest plan found that breaks the same property
+     * @param broken result of the whole plan
+     * @param runsMax runs to try at most
+     * @return result of the shortest plan found that breaks the same property
      */
     public static CheckedRun shrink(final CheckedRun broken, final int runsMax) {
         return new Shrinker(broken, runsMax).shrink();

@@ -32,9 +32,9 @@ public final class Timeline {
     }
 
     /**
-     * Draws what led to a breach: what happened to the resource that it concerns, and what happened to all.
+     * Draws what led to a failure: what happened to the resource that it concerns, and what happened to all.
      *
-     * @param checked of a world that broke a property
+     * @param checked of a run that broke a property
      * @return lines of text
      */
     public static List<String> of(final CheckedRun checked) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code verify}: lives through the worlds of many seeds, and holds each to the properties. */
+/** {@code verify}: simulates many seeds, and checks the properties in each run. */
 @Command(
         name = "verify",
         description = {
@@ -76,11 +76,7 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
     private String profile;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public VerifyCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

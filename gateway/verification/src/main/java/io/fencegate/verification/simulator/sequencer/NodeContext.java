@@ -21,7 +21,7 @@ import org.agrona.concurrent.NoOpIdleStrategy;
  * @param <S> the type of the sessions
  */
 public final class NodeContext<S extends ClientSession> implements Cluster {
-    private final Map<Long, S> sessions =  new TreeMap<>();
+    private final Map<Long, S> sessions = new TreeMap<>();
     private final Map<Long, Long> timers = new TreeMap<>();
     private final int memberId;
     private long logPosition;

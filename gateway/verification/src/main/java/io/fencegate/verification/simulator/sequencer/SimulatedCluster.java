@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The sequencer as the world sees it: nodes, who leads, and the log that a majority has. Consensus itself is not
+ * The sequencer as the run sees it: nodes, who leads, and the log that a majority has. Consensus itself is not
  * simulated but assumed, with what it may do at worst: an entry that was under way when its leader fell may be in the log
  * or not, and, where a majority lost power, acknowledged entries at the log's end may be gone.
  *
@@ -53,8 +53,8 @@ public final class SimulatedCluster {
     /**
      * A sequencer whose nodes are started.
      *
-     * @param scheduler of the world
-     * @param network of the world
+     * @param scheduler of the run
+     * @param network of the run
      * @param settings of the sequencer
      * @param random of elections and refusals
      * @param counters of what went wrong
@@ -82,7 +82,7 @@ public final class SimulatedCluster {
         tick();
     }
 
-    /** The nodes. @return as actors of the world */
+    /** The nodes. @return as actors of the run */
     public List<Actor> nodes() {
         return List.copyOf(nodes);
     }

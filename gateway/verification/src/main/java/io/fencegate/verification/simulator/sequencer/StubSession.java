@@ -4,12 +4,7 @@ import io.aeron.DirectBufferVector;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.logbuffer.BufferClaim;
 
-/**
- * A session without a cluster behind it: of a client that does not log in, and takes whole messages only, as the
- * sequencer's service offers them.
- *
- * <p>One thread.
- */
+/** A cluster session without Aeron, for a client that does not log in. It takes only whole messages. One thread. */
 public abstract class StubSession implements ClientSession {
     @Override
     public int responseStreamId() {

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Lease table and fence table put together directly: nothing is between them, and time is moved by hand. */
+/** Runs scenarios directly on the lease table and the fence table, with a manual clock and no network. */
 public final class DirectFixture implements Fixture {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
     private static final long GUESSED_SEAL = 0x5EA1_5EA1_5EA1_5EA1L;
@@ -44,7 +44,7 @@ public final class DirectFixture implements Fixture {
     private long sessionLast;
     private long lives = 1;
 
-    /** A world in which nothing has happened yet. @param scenario that will be played */
+    /** A fixture in which nothing has happened yet. @param scenario that will be played */
     public DirectFixture(final Scenario scenario) {
         history = new History(scenario.header());
         sealer = scenario.isSealed() ? Sealer.of(KEY) : Sealer.none();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The shipped fence table with a journal that is a list: decide, journal, remember. One thread. */
+/** The shipped fence table, with a list as its journal. One thread. */
 final class DirectGateway implements AutoCloseable {
     private static final int NAME_BYTES = 256;
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every scenario, told to lease table and fence table put together directly. */
+/** Runs the scenarios directly on the lease table and the fence table. */
 final class DirectScenarioTest {
     @TestFactory
     Stream<DynamicTest> theStateMachinesPassTheScenario() {

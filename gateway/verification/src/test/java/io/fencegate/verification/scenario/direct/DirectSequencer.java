@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The shipped lease table with a log that is told by hand. One thread. */
+/** The shipped lease table, called without a log. One thread. */
 final class DirectSequencer {
     private static final long TICK_MS = 1000;
     private static final long NIGHT_MS = 8L * 60 * 60 * 1000;

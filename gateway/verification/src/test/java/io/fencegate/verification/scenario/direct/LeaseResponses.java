@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** Keeps the latest answer to each request of a lease table. One thread. */
+/** Keeps the lease table's latest response to each request. One thread. */
 final class LeaseResponses implements LeaseResponseSink {
     private record Request(long clientId, long requestId) {}
 

@@ -4,7 +4,7 @@ import io.fencegate.sequencer.FreePorts;
 import io.fencegate.storage.admission.Endpoints;
 
 /**
- * The way to a gateway: over shared memory, or over UDP.
+ * The channels to a gateway, over shared memory or UDP.
  *
  * @param endpoints of the gateway
  * @param channel as the client library wants it

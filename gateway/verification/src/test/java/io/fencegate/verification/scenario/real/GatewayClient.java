@@ -4,7 +4,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.scenario.Response;
 import io.fencegate.verification.scenario.script.Call;
 
-/** How an actor speaks to a gateway that runs. One thread. */
+/** An actor's connection to a real gateway. One thread. */
 interface GatewayClient extends AutoCloseable {
     /** Opens. @return what the gateway answered */
     Response open(Grant grant);

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
-/** Speaks through the shipped client library: it counts the sequences, and comes back from lost sessions by itself. */
+/** Uses the client library, which counts sequences and reconnects by itself. */
 final class LibraryClient implements GatewayClient {
     private record Place(String resource, long token) {}
 

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
-/** A gateway, a sequencer and clients that run. Clients speak through the library, or by hand where a scenario says so. */
+/** Runs scenarios on a real gateway and sequencer. Clients use the library, unless the scenario says "by hand". */
 final class RealFixture implements Fixture {
     private static final long GUESSED_SEAL = 0x5EA1_5EA1_5EA1_5EA1L;
     /** Half of the gateway's table is theirs. */

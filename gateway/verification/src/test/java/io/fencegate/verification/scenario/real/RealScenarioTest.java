@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every scenario that a running system can play, played by one. */
+/** Runs the scenarios on real servers. */
 @Tag("system")
 final class RealScenarioTest {
     @TempDir
@@ -40,7 +40,7 @@ final class RealScenarioTest {
                 .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> play(scenario, GatewayChannels.ipc())));
     }
 
-    /** What a gateway's verdicts depend on is no way that requests take. */
+    /** Verdicts do not depend on the transport. */
     @TestFactory
     Stream<DynamicTest> realServersPassTheScenarioOverUdp() {
         return TestForm.sample(Scenarios.on(FixtureKind.REAL), 3, 6).stream()

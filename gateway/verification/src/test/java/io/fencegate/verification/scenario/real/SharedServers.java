@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
-/** What all real scenarios share: a media driver, and a sequencer of one node. Each has a gateway and names of its own. */
+/** The media driver and the sequencer node that scenarios share. Each scenario has its own gateway and names. */
 final class SharedServers implements AutoCloseable {
     static final SealKey.Source KEYS = SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"));
 

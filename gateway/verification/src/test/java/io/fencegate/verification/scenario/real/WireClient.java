@@ -28,7 +28,7 @@ import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
-/** Speaks the wire by hand, one request at a time: it says what no library would say, and when none would. */
+/** Encodes one request at a time itself, so it can send what the client library never would. */
 final class WireClient implements GatewayClient {
     private static final int REQUEST_STREAM_ID = 2001;
     private static final int ANSWER_STREAM_ID = 2002;

@@ -1,7 +1,7 @@
 package io.fencegate.verification.scenario.script;
 
 /**
- * Something that happens, and that nobody answers.
+ * A step without a response, such as a fault.
  *
  * <p>Immutable; any thread.
  *

@@ -2,11 +2,11 @@ package io.fencegate.verification.scenario.script;
 
 import java.util.Locale;
 
-/** Where a scenario can be played. Immutable; any thread. */
+/** The fixtures on which a scenario can run. */
 public enum FixtureKind {
     /** The lease table and the fence table, put together directly. */
     DIRECT,
-    /** The simulated world: the shipped state machines over a network, clocks and disks that are made up. */
+    /** The simulator: the shipped state machines over a network, clocks and disks that are made up. */
     SIMULATOR,
     /** A sequencer, a gateway and clients that run. */
     REAL;

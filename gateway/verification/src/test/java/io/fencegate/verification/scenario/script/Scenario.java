@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A scenario as it was read from its file.
+ * A parsed scenario file.
  *
  * <p>Immutable; any thread.
  *

@@ -1,27 +1,15 @@
 package io.fencegate.verification.scenario.script;
 
-/** A scenario that cannot be read, or that is not true on a fixture. The message names file, line, expected and actual. */
+/** A scenario is invalid, or has failed on a fixture. The message names the file and the line. */
 public final class ScenarioException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * A flaw of a scenario's text.
-     *
-     * @param place file and line
-     * @param error what is wrong
-     */
+    /** Reports invalid text at a file and line. */
     public ScenarioException(final String place, final String error) {
         super(place + ": " + error);
     }
 
-    /**
-     * A scenario that is not true.
-     *
-     * @param place file and line
-     * @param fixture on which it was played
-     * @param expected as the scenario tells
-     * @param actual as it was
-     */
+    /** Reports a step whose result differs from the expected one. */
     public ScenarioException(final String place, final FixtureKind fixture, final String expected, final String actual) {
         super(place + ": fixture=" + fixture.text() + "\n  expected: " + expected + "\n  actual:   " + actual);
     }

@@ -3,7 +3,7 @@ package io.fencegate.verification.scenario.script;
 import java.util.Map;
 
 /**
- * One step of a scenario, as it was read.
+ * One parsed step of a scenario.
  *
  * <p>Immutable; any thread.
  *
@@ -29,7 +29,7 @@ public record Step(
         Map<String, String> values,
         String expected,
         Map<String, String> fields) {
-    /** How a step goes. */
+    /** How a step is executed. */
     public enum Mode {
         /** Asked and answered. */
         ASK,

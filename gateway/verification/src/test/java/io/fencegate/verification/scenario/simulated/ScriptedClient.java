@@ -22,10 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A client process of the simulated world that does what a scenario says: asks the sequencer with the library's sessions, and
- * speaks to the gateway by hand.
- *
- * <p>One thread.
+ * A simulated client that follows a scenario. It uses the library's sessions for the sequencer, and builds its requests
+ * to the gateway itself. One thread.
  */
 final class ScriptedClient extends Actor {
     private static final long TURN_NS = 5_000_000L;

@@ -43,10 +43,8 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The simulated world, in which nothing goes wrong by itself: delays differ by chance, faults are those of the scenario. Time
- * is virtual: it goes on while somebody waits.
- *
- * <p>One thread.
+ * Runs scenarios in the simulator, with random delays and only the scenario's faults. Virtual time passes while a step
+ * waits. One thread.
  */
 final class SimulatorFixture implements Fixture {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every scenario that the simulated world can play, played there: whatever its delays are, it is true. */
+/** Runs the scenarios in the simulator, with the delays of several seeds. */
 @Tag("system")
 final class SimulatorScenarioTest {
     private static final int SEEDS = 10;
