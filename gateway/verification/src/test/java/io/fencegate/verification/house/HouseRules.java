@@ -166,6 +166,10 @@ final class HouseRules {
     /** Methods of {@link System} that answer the same to everybody at any time. */
     private static final Set<String> TIMELESS = Set.of("arraycopy", "identityHashCode", "lineSeparator");
 
+    /** Two packages of the transport module have their released names. */
+    private static final Map<String, String> RENAMED =
+            Map.of(ROOT + "codecs.idle", ROOT + "transport.idle", ROOT + "codecs.wakeup", ROOT + "transport.wakeup");
+
     private HouseRules() {}
 
     /** A module names only itself, and what it may know of its neighbours. */
@@ -242,8 +246,10 @@ final class HouseRules {
     }
 
     private static boolean within(final JavaClass target, final String name) {
-        // Two packages of the transport module have their released names.
-        final String packageName = target.getPackageName().replaceFirst("codecs(?=\\.(?:idle|wakeup)$)", "transport");
-        return packageName.equals(ROOT + name) || packageName.startsWith(ROOT + name + ".");
+        final String packageName = RENAMED.getOrDefault(target.getPackageName(), target.getPackageName());
+        final int end = ROOT.length() + name.length();
+        return packageName.startsWith(ROOT)
+                && packageName.startsWith(name, ROOT.length())
+                && (packageName.length() == end || packageName.charAt(end) == '.');
     }
 }
