@@ -39,7 +39,7 @@ compile() { mvn -B -o -q -pl tuning compile -Dspotless.check.skip=true -Dcheckst
 enforce() { mvn -B -o -q -pl gateway/core validate; }
 enforce_online() { mvn -B -q -pl journal -am process-sources -Dspotless.check.skip=true -Dcheckstyle.skip=true; }
 golden() { mvn -B -o -q -pl codecs -am test -Dspotless.check.skip=true -Dcheckstyle.skip=true; }
-house() {
+architecture() {
     mvn -B -o -q -pl gateway/verification -am test -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false \
         -Dspotless.check.skip=true -Dcheckstyle.skip=true
 }
@@ -128,21 +128,21 @@ if wanted 'ArchUnit'; then
     sed -i '0,/^public .*{$/s//&\n    static final long STARTED = System.nanoTime();\n/' \
         gateway/core/src/main/java/io/fencegate/core/grant/Token.java
     gate 'ArchUnit: purity (core reads the clock)' "Rule 'the law is pure: core' was violated" \
-        house 'HouseTest#theLawIsPure'
+        architecture 'ArchitectureTest#stateMachinesAreDeterministic'
     sed -i '0,/^public .*{$/s//&\n    static final Object FENCE = io.fencegate.core.fence.FenceTable.NO_HANDLE;\n    static io.fencegate.core.fence.FenceTable fences;\n/' \
         gateway/client/src/main/java/io/fencegate/client/FencegateClient.java
     gate 'ArchUnit: imports (client knows the fence)' "Rule 'imports of client flow one way' was violated" \
-        house 'HouseTest#importsFlowOneWay'
+        architecture 'ArchitectureTest#importsFlowOneWay'
     sed -i '0,/^public .*{$/s//&\n    static io.fencegate.core.fence.FenceTable fences;\n/' \
         gateway/core/src/main/java/io/fencegate/core/grant/Token.java
     gate 'ArchUnit: cycles (grant and fence)' "Rule 'no cycles in core' was violated" \
-        house 'HouseTest#packagesFormNoCycles'
+        architecture 'ArchitectureTest#packagesFormNoCycles'
 fi
 if wanted 'documents'; then
     printf '\nSee `tuning/no-such-file.md`.\n' >>tuning/README.md
-    gate 'documents: a path that does not exist' 'names a path that does not exist' house DocumentsTest
+    gate 'documents: a path that does not exist' 'names a path that does not exist' architecture DocumentsTest
     printf '\nRun `./fencegate nonsense`.\n' >>tuning/README.md
-    gate 'documents: a command that does not exist' 'names a command that does not exist' house DocumentsTest
+    gate 'documents: a command that does not exist' 'names a command that does not exist' architecture DocumentsTest
 fi
 
 printf '%s gates bite, %s do not\n' "$passed" "$failed"

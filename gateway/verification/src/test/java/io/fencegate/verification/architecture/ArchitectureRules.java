@@ -1,4 +1,4 @@
-package io.fencegate.verification.house;
+package io.fencegate.verification.architecture;
 
 import static com.tngtech.archunit.lang.conditions.ArchConditions.dependOnClassesThat;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.not;
@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The import graph of the house, what purity means, and that packages form no cycles: as rules over class files. */
-final class HouseRules {
+/** Rules over class files: the dependencies of modules, deterministic code, and no cycles of packages. */
+final class ArchitectureRules {
     private static final String ROOT = "io.fencegate.";
 
     /** Each module, and the packages of other modules that it may name. */
@@ -118,7 +118,7 @@ final class HouseRules {
                             "shedlock",
                             "harness"))));
 
-    /** Packages that hold law: what is decided there depends on arguments alone. */
+    /** The packages of state machines, whose results depend only on their arguments. */
     static final List<String> PURE = List.of(
             "codecs.packed",
             "core",
@@ -146,15 +146,15 @@ final class HouseRules {
                     + "|javax\\.crypto\\.(?:Mac|spec\\.SecretKeySpec)"
                     + "|boolean|byte|short|char|int|long|float|double|void");
 
-    /** Of those, what smuggles in time, threads, chance, or the outside. */
+    /** Of those, the ones that give access to time, threads, randomness or I/O. */
     private static final Pattern IMPURE = Pattern.compile(
             "java\\.lang\\.(?:Thread|ThreadLocal|ThreadGroup|Runtime|Process|ProcessBuilder|ProcessHandle|ClassLoader)"
                     + "|java\\.util\\.(?:Random|SplittableRandom|UUID|Date|Calendar|GregorianCalendar|Timer|TimerTask"
                     + "|TimeZone|Scanner|ServiceLoader|WeakHashMap)"
                     + "|org\\.agrona\\.(?:IoUtil|SystemUtil|MarkFile|ErrorHandler|CloseHelper|DeadlineTimerWheel)");
 
-    /** Methods of plain types that wait, or draw lots. */
-    private static final Set<String> FICKLE = Set.of(
+    /** Methods of plain types that block or are random. */
+    private static final Set<String> BLOCKING_OR_RANDOM = Set.of(
             "java.lang.Math.random",
             "java.lang.StrictMath.random",
             "java.lang.Object.wait",
@@ -170,7 +170,7 @@ final class HouseRules {
     private static final Map<String, String> RENAMED =
             Map.of(ROOT + "codecs.idle", ROOT + "transport.idle", ROOT + "codecs.wakeup", ROOT + "transport.wakeup");
 
-    private HouseRules() {}
+    private ArchitectureRules() {}
 
     /** A module names only itself, and what it may know of its neighbours. */
     static ArchRule importsOf(final String module) {
@@ -187,12 +187,12 @@ final class HouseRules {
                 .allowEmptyShould(true);
     }
 
-    /** Law names no clock, thread, random source, I/O, logging, Aeron, SBE or Chronicle. */
+    /** A state machine uses no clock, thread, random source, I/O, logging, Aeron, SBE or Chronicle. */
     static ArchRule purityOf(final String name) {
         return classes()
                 .that(resideIn(name))
                 .should(namePlainThingsOnly(name))
-                .as("the law is pure: " + name)
+                .as("deterministic: " + name)
                 .allowEmptyShould(true);
     }
 
@@ -218,7 +218,7 @@ final class HouseRules {
                 for (final JavaAccess<?> access : subject.getAccessesFromSelf()) {
                     final String owner = access.getTargetOwner().getName();
                     final boolean system = owner.equals("java.lang.System") && !TIMELESS.contains(access.getName());
-                    if (system || isFickle(access)) {
+                    if (system || isBlockingOrRandom(access)) {
                         events.add(SimpleConditionEvent.violated(subject, access.getDescription()));
                     }
                 }
@@ -226,8 +226,8 @@ final class HouseRules {
         };
     }
 
-    private static boolean isFickle(final JavaAccess<?> access) {
-        return FICKLE.contains(access.getTargetOwner().getName() + "." + access.getName());
+    private static boolean isBlockingOrRandom(final JavaAccess<?> access) {
+        return BLOCKING_OR_RANDOM.contains(access.getTargetOwner().getName() + "." + access.getName());
     }
 
     private static boolean plain(final JavaClass target, final String name) {

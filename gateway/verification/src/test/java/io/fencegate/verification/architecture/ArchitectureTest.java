@@ -1,4 +1,4 @@
-package io.fencegate.verification.house;
+package io.fencegate.verification.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,10 +11,10 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import io.fencegate.client.broken.NamesTheFence;
-import io.fencegate.core.broken.DrawsLots;
 import io.fencegate.core.broken.NamesAPort;
 import io.fencegate.core.broken.ReadsTheClock;
 import io.fencegate.core.broken.StartsAThread;
+import io.fencegate.core.broken.UsesRandomness;
 import io.fencegate.core.broken.WaitsAndShuffles;
 import io.fencegate.core.broken.inner.LooksBack;
 import java.nio.file.Files;
@@ -29,21 +29,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The classes of all modules obey the rules of the house, and each rule notices a class that breaks it on purpose. */
-class HouseTest {
+/** The classes of all modules follow the rules of the architecture, and each rule notices a class that breaks it on purpose. */
+class ArchitectureTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.fencegate");
 
     static Set<String> modules() {
-        return HouseRules.MODULES.keySet();
+        return ArchitectureRules.MODULES.keySet();
     }
 
     @ParameterizedTest
     @MethodSource("modules")
     void importsFlowOneWay(final String module) {
-        HouseRules.importsOf(module).check(CLASSES);
+        ArchitectureRules.importsOf(module).check(CLASSES);
     }
 
     @ParameterizedTest
@@ -57,16 +57,16 @@ class HouseTest {
                 "journal.recovery",
                 "replica.state"
             })
-    void theLawIsPure(final String name) {
-        assertTrue(HouseRules.PURE.contains(name));
+    void stateMachinesAreDeterministic(final String name) {
+        assertTrue(ArchitectureRules.PURE.contains(name));
         assertFalse(classesIn(name).isEmpty(), "nothing to check in io.fencegate." + name);
-        HouseRules.purityOf(name).check(CLASSES);
+        ArchitectureRules.purityOf(name).check(CLASSES);
     }
 
     @ParameterizedTest
     @MethodSource("modules")
     void packagesFormNoCycles(final String module) {
-        HouseRules.noCyclesIn(module).check(CLASSES);
+        ArchitectureRules.noCyclesIn(module).check(CLASSES);
     }
 
     @Test
@@ -81,7 +81,7 @@ class HouseTest {
                     .map(Path::getParent)
                     .forEach(module -> built.put(module.getFileName().toString(), module));
         }
-        assertEquals(HouseRules.MODULES.keySet(), built.keySet());
+        assertEquals(ArchitectureRules.MODULES.keySet(), built.keySet());
         for (final String module : built.keySet()) {
             if (!module.equals("verification") && Files.exists(built.get(module).resolve("src"))) {
                 assertFalse(classesIn(module).isEmpty(), "nothing to check in io.fencegate." + module);
@@ -91,15 +91,15 @@ class HouseTest {
 
     @Test
     void aBrokenImportIsNoticed() {
-        final EvaluationResult result = evaluate(HouseRules.importsOf("client"), NamesTheFence.class);
+        final EvaluationResult result = evaluate(ArchitectureRules.importsOf("client"), NamesTheFence.class);
         assertTrue(result.hasViolation());
         assertTrue(report(result).contains("io.fencegate.core.fence.FenceTable"), () -> report(result));
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ReadsTheClock.class, StartsAThread.class, DrawsLots.class, NamesAPort.class})
-    void impureLawIsNoticed(final Class<?> broken) {
-        final EvaluationResult result = evaluate(HouseRules.purityOf("core"), broken);
+    @ValueSource(classes = {ReadsTheClock.class, StartsAThread.class, UsesRandomness.class, NamesAPort.class})
+    void nondeterminismIsNoticed(final Class<?> broken) {
+        final EvaluationResult result = evaluate(ArchitectureRules.purityOf("core"), broken);
         assertTrue(result.hasViolation());
         assertTrue(report(result).contains(broken.getSimpleName()), () -> report(result));
     }
@@ -107,13 +107,13 @@ class HouseTest {
     @ParameterizedTest
     @ValueSource(strings = {".wait(", ".sleep(", ".timedWait(", ".shuffle(", ".Math.random(", ".StrictMath.random("})
     void blockingAndRandomMethodsAreNoticed(final String call) {
-        final String report = report(evaluate(HouseRules.purityOf("core"), WaitsAndShuffles.class));
+        final String report = report(evaluate(ArchitectureRules.purityOf("core"), WaitsAndShuffles.class));
         assertTrue(report.contains(call), report);
     }
 
     @Test
     void aCycleIsNoticed() {
-        final EvaluationResult result = evaluate(HouseRules.noCyclesIn("core"), NamesAPort.class, LooksBack.class);
+        final EvaluationResult result = evaluate(ArchitectureRules.noCyclesIn("core"), NamesAPort.class, LooksBack.class);
         assertTrue(result.hasViolation());
         assertTrue(report(result).contains("Cycle detected"), () -> report(result));
     }

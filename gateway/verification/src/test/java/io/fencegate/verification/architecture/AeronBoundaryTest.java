@@ -1,4 +1,4 @@
-package io.fencegate.verification.house;
+package io.fencegate.verification.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,7 +53,7 @@ class AeronBoundaryTest {
 
     @Test
     void shippedCodeUsesAeronsInternalsOnlyInsideTheBoundaries() {
-        final List<String> uses = HouseTest.CLASSES.stream()
+        final List<String> uses = ArchitectureTest.CLASSES.stream()
                 .filter(type -> !matches(NOT_SHIPPED, type.getName()) && !matches(BOUNDARIES, type.getName()))
                 .flatMap(type -> internalUsesOf(type).stream())
                 .toList();
