@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "Without NAME, all benchmarks run. Ctrl-C stops after the current block and prints the" + " results so far.",
+            "Without NAME, all benchmarks run. Ctrl-C stops after the current block and prints the"
+                    + " results so far.",
             "Exit codes: 0 measured, whether the goals were met or not; 2 invalid usage;"
                     + " 4 a measurement failed or a response was wrong; 130 stopped by Ctrl-C."
         })
@@ -89,8 +90,8 @@ final class BenchCommand implements Callable<Integer> {
         final List<NamedBenchmark> benchmarks = catalog.apply(diskSeconds == null ? 0 : diskSeconds);
         final List<NamedBenchmark> chosen = chosen(benchmarks);
         if (isList) {
-            benchmarks.forEach(benchmark -> terminal.print(
-                    String.format("%-12s %-8s %s", benchmark.name(), String.join(" ", benchmark.goals()), benchmark.description())));
+            benchmarks.forEach(benchmark -> terminal.print(String.format(
+                    "%-12s %-8s %s", benchmark.name(), String.join(" ", benchmark.goals()), benchmark.description())));
             return ExitCode.DONE.code();
         }
         if (isSmoke && isFull) {
@@ -114,7 +115,8 @@ final class BenchCommand implements Callable<Integer> {
         final List<NamedBenchmark> chosen = new ArrayList<>();
         for (final String name : names) {
             final List<NamedBenchmark> named = benchmarks.stream()
-                    .filter(benchmark -> benchmark.name().equals(name) || benchmark.name().startsWith(name + "-"))
+                    .filter(benchmark ->
+                            benchmark.name().equals(name) || benchmark.name().startsWith(name + "-"))
                     .toList();
             if (named.isEmpty()) {
                 throw options.wrong("no such benchmark: " + name + "; choose one of: "

@@ -116,8 +116,7 @@ final class Catalog {
                         List.of("P10"),
                         "time from gateway start to first response, with short and long journals and with many resources",
                         new RestartBenchmark()),
-                new NamedBenchmark(
-                        "steps", "time and allocation of each step of a write", new StepsBenchmark()));
+                new NamedBenchmark("steps", "time and allocation of each step of a write", new StepsBenchmark()));
     }
 
     private static List<NamedBenchmark> servers(final Installation checkout) {

@@ -64,7 +64,10 @@ class BenchCommandTest {
         final Path kept = directory.resolve("kept");
         assertEquals(
                 4,
-                bench(List.of(broken, wrong, benchmark("good", "P1", run -> List.of(SLOW))), "--results", kept.toString()));
+                bench(
+                        List.of(broken, wrong, benchmark("good", "P1", run -> List.of(SLOW))),
+                        "--results",
+                        kept.toString()));
         assertEquals(List.of("broken", "wrong", "good"), order);
         final String table = Files.readString(kept.resolve("table.md"));
         assertTrue(table.contains("| P9 |") && table.contains("no space left on device"), table);

@@ -410,6 +410,8 @@ class JournalBackupTest {
     private void assertRestoreFails(final String reason) {
         final JournalCorruptException failure = assertThrows(JournalCorruptException.class, () -> restore(HIGH));
         assertTrue(failure.reason().contains(reason), failure.reason());
-        assertThrows(FloorMissingException.class, () -> Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture));
+        assertThrows(
+                FloorMissingException.class,
+                () -> Journal.open(JournalFixture.config(restored), Floor.UNTOLD, fixture));
     }
 }

@@ -259,7 +259,8 @@ class JournalBatchTest {
         try (JournalReader reader = JournalReader.open(directory)) {
             assertEquals(position, read(reader).size(), directory::toString);
         }
-        try (Journal journal = isMember ? Journal.resume(JournalFixture.config(directory), fixture) : fixture.openTold(directory)) {
+        try (Journal journal =
+                isMember ? Journal.resume(JournalFixture.config(directory), fixture) : fixture.openTold(directory)) {
             assertEquals(position, journal.recovered().position(), directory::toString);
             assertEquals(position == 2 ? "0..0@0" : "0.." + (position - 2) + "@3", fixture.offsets.get("orders"));
             fixture.batch(journal, 0, TOKEN, position - 1, 2, payload(10));

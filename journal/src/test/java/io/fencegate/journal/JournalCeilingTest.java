@@ -216,7 +216,8 @@ class JournalCeilingTest {
         WriterOrigin.of(new JournalDirectory(crashed)).renew();
 
         final String refusal = assertThrows(
-                        FloorMissingException.class, () -> Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture))
+                        FloorMissingException.class,
+                        () -> Journal.open(JournalFixture.config(crashed), Floor.UNTOLD, fixture))
                 .getMessage();
         assertTrue(refusal.contains("token ceiling is damaged"), refusal);
         assertThrows(

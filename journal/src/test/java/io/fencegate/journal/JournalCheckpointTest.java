@@ -154,7 +154,8 @@ class JournalCheckpointTest {
             assertEquals(2, journal.generation());
         }
         Files.delete(new JournalDirectory(temporary).segmentFile(1, 1));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(temporary));
+        final JournalCorruptException e =
+                assertThrows(JournalCorruptException.class, () -> fixture.openTold(temporary));
         assertTrue(e.reason().startsWith("checkpoint is past the end of the journal"), e.reason());
     }
 

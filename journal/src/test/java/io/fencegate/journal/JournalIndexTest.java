@@ -238,7 +238,10 @@ class JournalIndexTest implements IndexListener {
 
     private void write(final Resource resource, final int length) {
         final long sequence = resource.sequence + 1;
-        note(resource, fixture.writeBytes(journal, resource.handle, resource.token, sequence, new byte[length]), length);
+        note(
+                resource,
+                fixture.writeBytes(journal, resource.handle, resource.token, sequence, new byte[length]),
+                length);
     }
 
     private void delete(final Resource resource) {

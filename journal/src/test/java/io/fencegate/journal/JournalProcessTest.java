@@ -123,7 +123,8 @@ class JournalProcessTest {
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.US_ASCII))) {
             assertEquals("generation 1", out.readLine());
-            final JournalInUseException e = assertThrows(JournalInUseException.class, () -> JournalFixture.open(directory));
+            final JournalInUseException e =
+                    assertThrows(JournalInUseException.class, () -> JournalFixture.open(directory));
             assertTrue(e.getMessage().contains("writer=pid " + child.pid()), e.getMessage());
             assertTrue(JournalVerifier.verify(directory).isIntact());
             assertTrue(child.isAlive());

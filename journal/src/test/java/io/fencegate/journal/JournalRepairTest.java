@@ -219,7 +219,8 @@ class JournalRepairTest {
         assertEquals(0, lost.floor(), "no fence is lost");
         try (Journal again = fixture.openTold(journal)) {
             assertEquals(List.of("orders token=13 last=11/1 at 1/4", "stock token=12", "late token=14"), fixture.told);
-            assertEquals(8, fixture.write(again, 2, 14, 1, "again"), "5 is the start, and two fences are journaled again");
+            assertEquals(
+                    8, fixture.write(again, 2, 14, 1, "again"), "5 is the start, and two fences are journaled again");
         }
         assertNull(JournalVerifier.verify(journal).violation());
     }

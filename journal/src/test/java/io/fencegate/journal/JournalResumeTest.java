@@ -35,7 +35,8 @@ class JournalResumeTest {
             resume(directory).close();
             try (Journal journal = resume(directory)) {
                 assertEquals(1, journal.generation());
-                assertEquals(List.of("orders token=7 last=7/" + (sequence - 1) + " at 1/" + (sequence + 1)), fixture.told);
+                assertEquals(
+                        List.of("orders token=7 last=7/" + (sequence - 1) + " at 1/" + (sequence + 1)), fixture.told);
                 assertEquals(sequence + 2, fixture.write(journal, 0, 7, sequence, "more"));
             }
         }

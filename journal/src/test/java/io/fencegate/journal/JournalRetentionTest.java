@@ -302,7 +302,8 @@ class JournalRetentionTest {
             journal.sync();
             fixture.write(journal, 1, TOKEN, 1, "torn");
             for (int i = 2; journal.segment() < 2; i++) {
-                fixture.write(journal, 1, TOKEN, i, "many small ones, so that the next segment begins at a high position");
+                fixture.write(
+                        journal, 1, TOKEN, i, "many small ones, so that the next segment begins at a high position");
             }
             JournalFloorTest.copy(temporary.resolve("journal"), killed);
         }

@@ -228,7 +228,8 @@ class JournalStartTest {
     void refusesAJournalWhoseGenerationIsGone() throws IOException {
         final Path directory = killedJournal();
         Files.delete(segmentFile(directory, 1));
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
+        final JournalCorruptException e =
+                assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertEquals(1, e.position());
     }
 
@@ -298,7 +299,8 @@ class JournalStartTest {
             assertEquals(2, journal.generation());
         }
         replaceFenceLog(backup, directory);
-        final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
+        final JournalCorruptException e =
+                assertThrows(JournalCorruptException.class, () -> fixture.openTold(directory));
         assertTrue(e.reason().startsWith("fence log is older than the journal"), e.reason());
         assertEquals(e.reason(), JournalVerifier.verify(directory).violation().reason());
 
@@ -322,7 +324,8 @@ class JournalStartTest {
     void refusesWhatIsNoJournalAndLeavesItAlone() throws IOException {
         final Path directory = Files.createDirectories(temporary.resolve("photos"));
         Files.writeString(directory.resolve("cat.jpg"), "meow");
-        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
+        final JournalForeignException e =
+                assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
         assertTrue(e.getMessage().contains("found=cat.jpg"), e.getMessage());
         try (Stream<Path> paths = Files.list(directory)) {
             assertEquals(1, paths.count());
@@ -348,7 +351,8 @@ class JournalStartTest {
         crc.update(header.array(), 4, header.getInt(4) - 4);
         header.putInt(0, (int) crc.getValue());
         overwrite(checkpoint, 0, header.array());
-        final JournalForeignException e = assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
+        final JournalForeignException e =
+                assertThrows(JournalForeignException.class, () -> fixture.openTold(directory));
         final String age = format > JournalLimits.FORMAT_VERSION ? "a newer" : "an older";
         assertTrue(e.getMessage().contains(age + " version: format=" + format), e.getMessage());
         assertThrows(JournalForeignException.class, () -> JournalVerifier.verify(directory));

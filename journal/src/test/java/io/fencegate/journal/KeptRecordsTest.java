@@ -81,7 +81,8 @@ class KeptRecordsTest {
             fixture.retain();
             fixture.assertKept(path);
             final KeptList list = KeptFixture.list(path);
-            assertTrue(list.length() <= fixture.liveLength() * 1.1 + (100 << 10), list + " live=" + fixture.liveLength());
+            assertTrue(
+                    list.length() <= fixture.liveLength() * 1.1 + (100 << 10), list + " live=" + fixture.liveLength());
             assertTrue(list.items().size() <= 32, list::toString);
             assertNoGarbage(path);
             written.addAll(list.items());
@@ -270,7 +271,8 @@ class KeptRecordsTest {
             fixture.assertKept(crashed);
             new JournalRetention(crashed).keepFrom(Long.MAX_VALUE);
             fixture.assertKept(crashed);
-            assertEquals(KeptFixture.list(path).length(), KeptFixture.list(crashed).length(), crashed::toString);
+            assertEquals(
+                    KeptFixture.list(path).length(), KeptFixture.list(crashed).length(), crashed::toString);
             assertEquals(new JournalDirectory(path).segments(1), new JournalDirectory(crashed).segments(1));
             assertNoGarbage(crashed);
         }

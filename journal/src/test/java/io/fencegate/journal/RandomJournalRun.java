@@ -120,7 +120,8 @@ final class RandomJournalRun implements AutoCloseable {
             journal.close();
             open();
         } else {
-            done.add("raise r" + handle + " token=" + token + " at " + fixture.raise(journal, handle, "r" + handle, token));
+            done.add("raise r" + handle + " token=" + token + " at "
+                    + fixture.raise(journal, handle, "r" + handle, token));
         }
     }
 

@@ -55,7 +55,8 @@ class RecordEncoderTest {
 
         assertEquals(75, decode(encoder.encodeAccepted(4, 11, 2, 99, utf8("hello"), 1, 3)));
         assertEquals(
-                List.of("ell", "", ""), List.of(JournalFixture.text(record.bytes()), record.label(), record.principal()));
+                List.of("ell", "", ""),
+                List.of(JournalFixture.text(record.bytes()), record.label(), record.principal()));
         assertEquals(List.of(4, 99), List.of(record.handle(), record.payloadCrc()));
     }
 

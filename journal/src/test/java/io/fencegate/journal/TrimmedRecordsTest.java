@@ -126,7 +126,8 @@ class TrimmedRecordsTest implements IndexListener {
             while (journal.seal() > 0) {}
             journal.tend(System.nanoTime());
             journal.appender().beginBatch(1, payload.length, isChunk ? RecordView.FLAG_CHUNK : 0);
-            writes.add(new Write(journal.generation(), fixture.inBatch(journal, 0, TOKEN, ++sequence, payload), isChunk));
+            writes.add(
+                    new Write(journal.generation(), fixture.inBatch(journal, 0, TOKEN, ++sequence, payload), isChunk));
         }
     }
 

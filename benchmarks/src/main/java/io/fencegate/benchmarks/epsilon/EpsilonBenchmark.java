@@ -55,7 +55,8 @@ public final class EpsilonBenchmark implements Benchmark {
         }
     }
 
-    private static EpsilonResult feed(final Run run, final EpsilonGateway gateway, final long wanted) throws IOException {
+    private static EpsilonResult feed(final Run run, final EpsilonGateway gateway, final long wanted)
+            throws IOException {
         try (FencegateClient client = FencegateClient.connect(
                         ClientConfig.of(gateway.aeronDirectory()).withGateway(gateway.channel()));
                 WriteStream stream = new WriteStream(client, "benchmarks/epsilon", MESSAGE_LENGTH)) {

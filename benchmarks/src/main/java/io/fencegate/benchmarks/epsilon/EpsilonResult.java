@@ -19,7 +19,8 @@ import java.util.OptionalLong;
  * @param heapAtEnd the heap in use at the end, if it was logged
  * @param words the last output of a gateway that died
  */
-record EpsilonResult(Kind kind, long wanted, long acknowledged, OptionalLong heapAtFirst, OptionalLong heapAtEnd, String words) {
+record EpsilonResult(
+        Kind kind, long wanted, long acknowledged, OptionalLong heapAtFirst, OptionalLong heapAtEnd, String words) {
     /** Writes that a gateway must take. */
     static final long GOAL = 50_000_000;
 
@@ -64,7 +65,8 @@ record EpsilonResult(Kind kind, long wanted, long acknowledged, OptionalLong hea
             case OUT_OF_MEMORY ->
                 Measure.value(ID, WHAT, Goal.atLeast(GOAL), figures).withNote("the gateway's heap was full: " + words);
             case DIED ->
-                Measure.failed(ID, WHAT, Goal.atLeast(GOAL), "the gateway died: answered=" + acknowledged + "; " + words);
+                Measure.failed(
+                        ID, WHAT, Goal.atLeast(GOAL), "the gateway died: answered=" + acknowledged + "; " + words);
         };
     }
 

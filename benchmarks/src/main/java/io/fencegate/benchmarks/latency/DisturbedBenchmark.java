@@ -81,12 +81,12 @@ public final class DisturbedBenchmark implements Benchmark {
      * @param messagesMin in a block; fewer might not meet the disturbance
      */
     private record Case(String name, String words, String counted, int messageLength, long messagesMin) {
-        private static final Case SYNC =
-                new Case("sync", "another thread syncs", "filesSynced", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
-        private static final Case AUDIT =
-                new Case("audit", "another thread audits", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
-        private static final Case REPLAY =
-                new Case("replay", "the gateway replays", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case SYNC = new Case(
+                "sync", "another thread syncs", "filesSynced", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case AUDIT = new Case(
+                "audit", "another thread audits", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
+        private static final Case REPLAY = new Case(
+                "replay", "the gateway replays", "recordsRead", RoundTripBenchmark.MESSAGE_LENGTH, MESSAGES_MIN);
         private static final Case SEGMENTS = new Case(
                 "segments", "segments of 64 MiB change", "segmentsBegun", LONG_MESSAGE_LENGTH, MESSAGES_OF_SEGMENT);
         private static final Case SHORT_SEGMENTS = new Case(
@@ -131,8 +131,8 @@ public final class DisturbedBenchmark implements Benchmark {
             scratch.include(driver.directory());
             scratch.include(steadyDriver.directory());
             final int length = changes.messageLength() * fewer(idling);
-            final SystemConfig config = SystemConfig.of(driver, scratch.directory(), length, idling)
-                    .withSegments(segmentLength);
+            final SystemConfig config =
+                    SystemConfig.of(driver, scratch.directory(), length, idling).withSegments(segmentLength);
             final SystemConfig steadyConfig = SystemConfig.of(
                             steadyDriver, scratch.directory().resolve("steady"), length, idling)
                     .withSegments(ENDLESS_SEGMENT_LENGTH);
@@ -165,7 +165,8 @@ public final class DisturbedBenchmark implements Benchmark {
         // Blocks are short and never cut short; the turns end when the run is stopped.
         final OpenLoop loop = new OpenLoop(rate, idling.strategy(), () -> false);
         final long blockNs = Math.max(
-                TimeUnit.MILLISECONDS.toNanos(run.byEffort(100, 500, 1_500)), TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
+                TimeUnit.MILLISECONDS.toNanos(run.byEffort(100, 500, 1_500)),
+                TimeUnit.SECONDS.toNanos(disturbed.messagesMin()) / RATE);
         final int blocks = disturbed == Case.SEGMENTS ? SEGMENTS_BLOCKS : run.byEffort(1, 10, 12);
         final long[] done = {0};
         final Paired<Block> pairs = run.rounds(warmUpBlocks(run, disturbed), blocks)
@@ -179,7 +180,11 @@ public final class DisturbedBenchmark implements Benchmark {
                             }
                         },
                         () -> block(loop, undisturbed, blockNs));
-        run.save("disturbed-" + disturbed.name(), NAMES, pairs, block -> block.result().histogram());
+        run.save(
+                "disturbed-" + disturbed.name(),
+                NAMES,
+                pairs,
+                block -> block.result().histogram());
         final String what = "write, IPC, " + disturbed.messageLength() * fewer(idling) + " B, open loop at " + rate
                 + "/s, while " + disturbed.words();
         final String note = "idle=" + idling + " messagesInBlock=" + blockNs * rate / 1_000_000_000L + " "

@@ -49,8 +49,7 @@ public final class LoadRun {
                         ? LatencyDriver.sparse(load.transport())
                         : LatencyDriver.launch(load.transport())) {
             scratch.include(driver.directory());
-            final SystemConfig config = SystemConfig.of(
-                            driver, scratch.directory(), load.messageLength(), run.idling())
+            final SystemConfig config = SystemConfig.of(driver, scratch.directory(), load.messageLength(), run.idling())
                     .withWriters(load.writers(), load.durability());
             try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
                 driver.take();

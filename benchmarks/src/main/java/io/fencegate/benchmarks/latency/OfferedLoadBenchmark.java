@@ -53,8 +53,8 @@ public final class OfferedLoadBenchmark implements Benchmark {
                 final SystemUnderTest subject = testbed.add(new PackagedWriter(
                         testbed.client(server, transport), transport, RoundTripBenchmark.MESSAGE_LENGTH));
                 testbed.add(new PinnedLayout(run)).apply();
-                rows.addAll(
-                        sweep(run, subject, new Load(transport, RoundTripBenchmark.MESSAGE_LENGTH, 1, Durability.PROCESS)));
+                rows.addAll(sweep(
+                        run, subject, new Load(transport, RoundTripBenchmark.MESSAGE_LENGTH, 1, Durability.PROCESS)));
             }
         }
         return rows;
@@ -94,7 +94,8 @@ public final class OfferedLoadBenchmark implements Benchmark {
                 .withNote("saturated");
     }
 
-    private static LoopResult offer(final Run run, final SystemUnderTest subject, final long rate, final long durationNs) {
+    private static LoopResult offer(
+            final Run run, final SystemUnderTest subject, final long rate, final long durationNs) {
         final OpenLoop loop = new OpenLoop(rate, run.idling().strategy(), run::isStopped);
         loop.run(subject, durationNs);
         return loop.result();

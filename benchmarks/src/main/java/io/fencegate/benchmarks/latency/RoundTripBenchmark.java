@@ -85,7 +85,8 @@ public final class RoundTripBenchmark implements Benchmark {
         }
     }
 
-    private List<Measure> measure(final Run run, final GatewayUnderTest gateway, final EchoBaseline baseline) throws Exception {
+    private List<Measure> measure(final Run run, final GatewayUnderTest gateway, final EchoBaseline baseline)
+            throws Exception {
         final int messages = messages(run);
         // A block takes a second at most: it is not cut short, and the turns end behind it.
         final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), () -> false);
@@ -155,7 +156,10 @@ public final class RoundTripBenchmark implements Benchmark {
 
     private Measure allocated(final Paired<Block> pairs, final String whose, final ToLongFunction<Block> bytes) {
         return Allocations.row(
-                "bytes allocated per write, " + transport.name() + ", closed loop: " + whose, pairs, bytes, Block::messages);
+                "bytes allocated per write, " + transport.name() + ", closed loop: " + whose,
+                pairs,
+                bytes,
+                Block::messages);
     }
 
     private String threads(final Idling idling) {

@@ -67,7 +67,10 @@ public final class SessionsBenchmark implements Benchmark {
             scratch.include(driver.directory());
             scratch.include(other.directory());
             final SystemConfig many = SystemConfig.of(
-                            driver, scratch.directory().resolve("many"), RoundTripBenchmark.MESSAGE_LENGTH, run.idling())
+                            driver,
+                            scratch.directory().resolve("many"),
+                            RoundTripBenchmark.MESSAGE_LENGTH,
+                            run.idling())
                     .withSessions(limits);
             final SystemConfig one = SystemConfig.of(
                             other, scratch.directory().resolve("one"), RoundTripBenchmark.MESSAGE_LENGTH, run.idling())

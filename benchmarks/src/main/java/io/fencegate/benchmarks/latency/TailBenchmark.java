@@ -57,7 +57,8 @@ public final class TailBenchmark implements Benchmark {
     @Override
     public List<Measure> run(final Run run) throws Exception {
         if (Runtime.getRuntime().availableProcessors() < 2) {
-            return List.of(Measure.skipped("", "tail latency of a pinned server", GOAL, "the pinned profile needs two cores"));
+            return List.of(
+                    Measure.skipped("", "tail latency of a pinned server", GOAL, "the pinned profile needs two cores"));
         }
         final String ipc = CommonContext.IPC_CHANNEL;
         final String buffers = CommonContext.generateRandomDirName();

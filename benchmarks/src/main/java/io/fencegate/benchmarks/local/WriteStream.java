@@ -137,9 +137,10 @@ public final class WriteStream implements WriteListener, AutoCloseable {
                 || sequence > offered
                 || itsGeneration != generation
                 || itsPosition <= position) {
-            throw new WrongResponseException("sequence=" + sequence + " answered=" + acknowledged + " offered=" + offered
-                    + " verdict=" + verdict + " generation=" + itsGeneration + " position=" + itsPosition
-                    + " positionBefore=" + position);
+            throw new WrongResponseException(
+                    "sequence=" + sequence + " answered=" + acknowledged + " offered=" + offered
+                            + " verdict=" + verdict + " generation=" + itsGeneration + " position=" + itsPosition
+                            + " positionBefore=" + position);
         }
         acknowledged = sequence;
         position = itsPosition;

@@ -16,7 +16,8 @@ public final class CatchUpBenchmark extends LogBenchmark {
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
         final String missing = RedisComparison.missing(testbed);
         if (missing != null) {
-            return List.of(Measure.skipped("", "read of a million records, against Redis XRANGE", Goal.reported(), missing));
+            return List.of(
+                    Measure.skipped("", "read of a million records, against Redis XRANGE", Goal.reported(), missing));
         }
         run.reportProgress("writing the history");
         final int records = run.byEffort(2_500, 1_000_000, 1_000_000);

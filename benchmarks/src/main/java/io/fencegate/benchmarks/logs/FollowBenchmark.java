@@ -20,10 +20,12 @@ public final class FollowBenchmark extends LogBenchmark {
     List<Measure> measure(final Run run, final Testbed testbed) throws Exception {
         final String missing = RedisComparison.missing(testbed);
         if (missing != null) {
-            return List.of(Measure.skipped("", "latency from write to follower, against Redis XREAD BLOCK", Goal.reported(), missing));
+            return List.of(Measure.skipped(
+                    "", "latency from write to follower, against Redis XREAD BLOCK", Goal.reported(), missing));
         }
         final LoadProcess redis = RedisComparison.startRedis(testbed);
-        final Map<RedisComparison.LogClient, LogLoad> loads = RedisComparison.openLogs(testbed, startServer(testbed), subject -> subject);
+        final Map<RedisComparison.LogClient, LogLoad> loads =
+                RedisComparison.openLogs(testbed, startServer(testbed), subject -> subject);
         final long blockNs = blockNs(run);
         final long warmUpNs = TimeUnit.MILLISECONDS.toNanos(run.byEffort(20, WARM_UP_MS, WARM_UP_MS));
         run.reportProgress("warming up");

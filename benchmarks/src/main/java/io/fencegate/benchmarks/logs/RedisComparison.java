@@ -82,7 +82,10 @@ record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
     }
 
     List<Measure> measure(
-            final Run run, final Map<LogClient, LogLoad> loads, final Rounds.Turn<LogLoad, Double> ours, final Callable<Double> redis)
+            final Run run,
+            final Map<LogClient, LogLoad> loads,
+            final Rounds.Turn<LogLoad, Double> ours,
+            final Callable<Double> redis)
             throws Exception {
         run.reportProgress(what);
         final Callable<List<Double>> round = () -> {

@@ -49,8 +49,7 @@ public final class TakeOverBenchmark extends LogBenchmark {
             final FencegateServer server = startServer(testbed);
             openLog(testbed, server, RESOURCE).fill(records);
             predecessor = testbed.client(server, Transport.IPC);
-            log = testbed.add(
-                    testbed.connect(server, Transport.IPC).log(RESOURCE, state));
+            log = testbed.add(testbed.connect(server, Transport.IPC).log(RESOURCE, state));
             log.catchUp();
         }
 

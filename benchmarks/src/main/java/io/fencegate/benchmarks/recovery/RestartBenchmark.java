@@ -30,8 +30,7 @@ public final class RestartBenchmark implements Benchmark {
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** Records in two journals of few resources, and resources in one with a record for each. */
-    private record Lengths(long shortest, long longest, int resources) {
-    }
+    private record Lengths(long shortest, long longest, int resources) {}
 
     @Override
     public List<Measure> run(final Run run) throws Exception {
@@ -92,8 +91,8 @@ public final class RestartBenchmark implements Benchmark {
             run.reportProgress("starting gateways");
             final GatewayStart longStart = new GatewayStart(driver.aeronDirectory(), longest);
             final GatewayStart shortStart = new GatewayStart(driver.aeronDirectory(), shortest);
-            final Paired<Double> pairs = run.rounds(run.byEffort(0, 1, 1), run.byEffort(1, 10, 10))
-                    .compare(longStart, shortStart);
+            final Paired<Double> pairs =
+                    run.rounds(run.byEffort(0, 1, 1), run.byEffort(1, 10, 10)).compare(longStart, shortStart);
             final Measure row = Measure.ratio(
                             "P10", what, goal, pairs, Double::doubleValue, new Measure.Names("long", "short"), "ms")
                     .withNote("gateway, driver and client in one process, journals in the page cache");

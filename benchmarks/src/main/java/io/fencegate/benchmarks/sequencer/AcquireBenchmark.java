@@ -76,8 +76,7 @@ public final class AcquireBenchmark implements Benchmark {
     private static List<Measure> measure(final Run run, final Shape shape, final Size size, final boolean isWhole)
             throws Exception {
         if (run.isStopped()) {
-            return List.of(
-                    Measure.skipped(GOAL, what(shape, "acquire: p50"), Goal.reported(), Run.NOT_STARTED));
+            return List.of(Measure.skipped(GOAL, what(shape, "acquire: p50"), Goal.reported(), Run.NOT_STARTED));
         }
         run.reportProgress("starting " + shape);
         try (Scratch scratch = run.scratch();

@@ -77,7 +77,8 @@ final class EchoClient implements EgressListener, AutoCloseable {
             if (workCount > 0) {
                 deadlineNs = System.nanoTime() + DEADLINE_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new WrongResponseException("baseline sent=" + sent + " answered=" + acknowledged + " deadline passed");
+                throw new WrongResponseException(
+                        "baseline sent=" + sent + " answered=" + acknowledged + " deadline passed");
             }
             if (acknowledged < last) {
                 idle.idle(workCount);

@@ -61,7 +61,8 @@ final class HandOver {
         while (!isReached.getAsBoolean()) {
             final int workCount = holder.poll() + waiter.poll();
             if (workCount == 0 && System.nanoTime() - deadlineNs > 0) {
-                throw new WrongResponseException("sequencer deadline passed: resource=" + resource + " awaited=" + what);
+                throw new WrongResponseException(
+                        "sequencer deadline passed: resource=" + resource + " awaited=" + what);
             }
             if (!isReached.getAsBoolean()) {
                 idle.idle(workCount);

@@ -67,7 +67,8 @@ public final class DiskBenchmark implements Benchmark {
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
                 MediaDriver driver = ThroughputGateway.driver();
-                SyncBaseline baseline = new SyncBaseline(scratch.directory().resolve("floor"), MESSAGE_LENGTH, forcing)) {
+                SyncBaseline baseline =
+                        new SyncBaseline(scratch.directory().resolve("floor"), MESSAGE_LENGTH, forcing)) {
             scratch.include(Path.of(driver.aeronDirectoryName()));
             for (final int writers : List.of(1, WRITERS)) {
                 if (rows.isEmpty() || !run.isStopped()) {
@@ -87,12 +88,13 @@ public final class DiskBenchmark implements Benchmark {
     }
 
     private static List<Measure> measure(
-            final Run run, final Size size, final ThroughputGateway.Config config, final SyncBaseline baseline) throws Exception {
+            final Run run, final Size size, final ThroughputGateway.Config config, final SyncBaseline baseline)
+            throws Exception {
         final Limit limit = new Limit(size.writes(), BLOCK_NS);
         final Paired<SyncedBlock> pairs;
         try (ThroughputGateway gateway = new ThroughputGateway(config)) {
-            final ClosedWriters writers =
-                    new ClosedWriters(gateway, new ResponseTimeout(config.idling().strategy()));
+            final ClosedWriters writers = new ClosedWriters(
+                    gateway, new ResponseTimeout(config.idling().strategy()));
             pairs = run.rounds(size.warmups(), size.blocks())
                     .compare(() -> writers.block(limit, run::isStopped), () -> baseline.block(limit, run::isStopped));
             gateway.verify();

@@ -92,7 +92,14 @@ public final class ThroughputBenchmark implements Benchmark {
                             () -> baseline(baseline, size, run::isStopped));
         }
         return withRates(
-                        Measure.ratio(ID, what, goal, pairs, ThroughputBlock::perSecond, Names.GATEWAY_AND_BASELINE, "writes/s"),
+                        Measure.ratio(
+                                ID,
+                                what,
+                                goal,
+                                pairs,
+                                ThroughputBlock::perSecond,
+                                Names.GATEWAY_AND_BASELINE,
+                                "writes/s"),
                         length)
                 .withNote("window=" + ThroughputGateway.WINDOW + " writes; a record of the gateway's journal has "
                         + (JournalLimits.ACCEPTED_FIXED_LENGTH + length) + " bytes, one of the floor's " + length);
@@ -133,7 +140,10 @@ public final class ThroughputBenchmark implements Benchmark {
 
     /** Writes until so many more are acknowledged; fewer, but at least one, if it is stopped. */
     private static long pump(
-            final ThroughputGateway gateway, final long writes, final ResponseTimeout timeout, final BooleanSupplier stopped) {
+            final ThroughputGateway gateway,
+            final long writes,
+            final ResponseTimeout timeout,
+            final BooleanSupplier stopped) {
         final WriteStream stream = gateway.streams().get(0);
         final long first = stream.acknowledged();
         long last = first + writes;

@@ -95,7 +95,8 @@ final class ThroughputGateway implements AutoCloseable {
     /** Checks that the gateway counted every acknowledged write, and that each stream's last one reads back. */
     void verify() {
         final long accepted = gateway.gateway().counters().answers(Verdict.ACCEPTED);
-        final long acknowledged = streams.stream().mapToLong(WriteStream::acknowledged).sum();
+        final long acknowledged =
+                streams.stream().mapToLong(WriteStream::acknowledged).sum();
         if (accepted != acknowledged) {
             throw new WrongResponseException("accepted=" + accepted + " answered=" + acknowledged);
         }

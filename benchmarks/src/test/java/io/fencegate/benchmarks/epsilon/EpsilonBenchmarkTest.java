@@ -33,7 +33,8 @@ class EpsilonBenchmarkTest {
 
     @Test
     void aGatewayProcessTakesWritesAndTellsOfItsHeap() throws Exception {
-        final Measure row = new EpsilonBenchmark(DiskSpace.ofSystem(), 500).run(run()).get(0);
+        final Measure row =
+                new EpsilonBenchmark(DiskSpace.ofSystem(), 500).run(run()).get(0);
         assertEquals(Outcome.REPORTED, row.outcome(), row.notes()::toString);
         assertEquals(500, row.figures().get(0).spread().median());
         assertEquals("heap at the end", row.figures().get(1).name());
@@ -54,11 +55,15 @@ class EpsilonBenchmarkTest {
 
     @Test
     void onlyTheWholeGoalMeetsIt() {
-        assertEquals(Outcome.MET, ending(Kind.REACHED, EpsilonResult.GOAL, EpsilonResult.GOAL).outcome());
+        assertEquals(
+                Outcome.MET,
+                ending(Kind.REACHED, EpsilonResult.GOAL, EpsilonResult.GOAL).outcome());
         assertEquals(
                 Outcome.REPORTED,
-                ending(Kind.REACHED, EpsilonResult.GOAL - 1, EpsilonResult.GOAL - 1).outcome());
-        assertEquals(Outcome.PARTIAL, ending(Kind.STOPPED, EpsilonResult.GOAL, 7).outcome());
+                ending(Kind.REACHED, EpsilonResult.GOAL - 1, EpsilonResult.GOAL - 1)
+                        .outcome());
+        assertEquals(
+                Outcome.PARTIAL, ending(Kind.STOPPED, EpsilonResult.GOAL, 7).outcome());
         assertEquals(Outcome.PARTIAL, ending(Kind.STOPPED, 20_000, 7).outcome());
     }
 
@@ -103,7 +108,8 @@ class EpsilonBenchmarkTest {
     }
 
     private static Measure ending(final Kind kind, final long wanted, final long acknowledged) {
-        return new EpsilonResult(kind, wanted, acknowledged, OptionalLong.empty(), OptionalLong.empty(), "last words").row();
+        return new EpsilonResult(kind, wanted, acknowledged, OptionalLong.empty(), OptionalLong.empty(), "last words")
+                .row();
     }
 
     private Run run() {

@@ -82,7 +82,8 @@ class BrokenPeersTest {
                 false);
         final List<String> launcher = Programs.java(System.getProperty("java.class.path"), Fencegate.class.getName());
         launcher.addAll(1, ChildProcess.flags());
-        return new PeersBenchmark(new Installation(launcher, Programs.ofMachine(), OF_THIS_TEST), size, List.of(systems))
+        return new PeersBenchmark(
+                        new Installation(launcher, Programs.ofMachine(), OF_THIS_TEST), size, List.of(systems))
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PeersBenchmarkTest {
     @Test
     void aPeerThatIsNotInstalledIsSkippedAloud(@TempDir final Path directory) throws Exception {
-        final PeersBenchmark benchmark = new PeersBenchmark(new Installation(List.of(), new Programs(List.of(directory)), peer -> null));
+        final PeersBenchmark benchmark =
+                new PeersBenchmark(new Installation(List.of(), new Programs(List.of(directory)), peer -> null));
         final List<Measure> rows = benchmark.run(new Run(
                 directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> assertTrue(true, what)));
         assertEquals(PeerSystems.names().size(), rows.size());

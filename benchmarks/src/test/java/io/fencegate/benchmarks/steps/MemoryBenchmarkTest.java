@@ -50,6 +50,7 @@ class MemoryBenchmarkTest {
                 MemoryBenchmark.rows(RESOURCES, List.of(new Sample(RESOURCES, 120_000_000, 120_000_000, 0)), 3);
         assertEquals(Outcome.PARTIAL, rows.get(0).outcome());
         assertEquals(
-                Outcome.SKIPPED, MemoryBenchmark.rows(RESOURCES, List.of(), 3).get(0).outcome());
+                Outcome.SKIPPED,
+                MemoryBenchmark.rows(RESOURCES, List.of(), 3).get(0).outcome());
     }
 }

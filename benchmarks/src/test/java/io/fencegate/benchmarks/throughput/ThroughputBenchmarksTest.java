@@ -101,7 +101,9 @@ class ThroughputBenchmarksTest {
             // Whoever is answered sooner writes more: what is even is what all wrote, and each took part both times.
             assertEquals(
                     5 * (Limit.RUN_IN + 4),
-                    gateway.streams().stream().mapToLong(WriteStream::acknowledged).sum());
+                    gateway.streams().stream()
+                            .mapToLong(WriteStream::acknowledged)
+                            .sum());
             gateway.streams().forEach(stream -> assertTrue(stream.acknowledged() >= 2));
             gateway.verify();
         }

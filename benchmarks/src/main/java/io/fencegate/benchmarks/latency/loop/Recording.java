@@ -58,8 +58,8 @@ final class Recording {
             if (unanswered == 0) {
                 heardNs = now();
             } else if (now() - heardNs > SILENCE_MAX_NS) {
-                throw new WrongResponseException("no response: sent=" + sent + " unanswered=" + unanswered + " silentMs="
-                        + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs));
+                throw new WrongResponseException("no response: sent=" + sent + " unanswered=" + unanswered
+                        + " silentMs=" + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs));
             }
             idle.idle();
         }

@@ -26,7 +26,10 @@ public final class IdleSessions implements AutoCloseable {
 
     /** Begins IPC sessions, and waits until the gateway has welcomed each, or the run is stopped. */
     public IdleSessions(
-            final GatewayUnderTest gateway, final LatencyDriver driver, final int count, final BooleanSupplier stopped) {
+            final GatewayUnderTest gateway,
+            final LatencyDriver driver,
+            final int count,
+            final BooleanSupplier stopped) {
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()));
         try {
             final GatewayPlace channels = GatewayPlace.of(gateway.channel() + TERM_LENGTH);

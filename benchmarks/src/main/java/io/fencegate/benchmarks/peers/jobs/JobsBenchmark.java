@@ -162,7 +162,8 @@ public final class JobsBenchmark implements Benchmark {
                     testbed.startServer(profile, job.durability().isSynced());
             final List<MeasuredSystem> subjects = new ArrayList<>();
             for (final Transport transport : transports) {
-                subjects.add(JobRun.startClients(testbed, server, transport, job.load().processes()));
+                subjects.add(JobRun.startClients(
+                        testbed, server, transport, job.load().processes()));
             }
             for (final PeerSystem peer : peers) {
                 subjects.add(peer.start(testbed, job.durability(), job.load().processes()));

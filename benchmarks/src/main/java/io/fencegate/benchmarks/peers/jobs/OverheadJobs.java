@@ -56,7 +56,8 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
         final List<Measure> rows = new ArrayList<>();
         final int rounds = size.blocks().rounds();
         for (final Transport transport : size.transports()) {
-            final LoadProcess load = JobRun.startClients(testbed, server, transport, 1).load();
+            final LoadProcess load =
+                    JobRun.startClients(testbed, server, transport, 1).load();
             final List<Double> millis = new ArrayList<>();
             for (int round = -rounds; round < rounds && !run.isStopped(); round++) {
                 final long elapsedNs = firstWrite(load);

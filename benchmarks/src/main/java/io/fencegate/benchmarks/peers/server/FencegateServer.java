@@ -86,7 +86,8 @@ public final class FencegateServer implements AutoCloseable {
 
     /** Returns the connection string of an IPC client that finds the server through its data directory. */
     public String localUrl() {
-        return ConnectionString.LOCAL + URL_TIMEOUTS + "&dir=" + encode(directory().toString());
+        return ConnectionString.LOCAL + URL_TIMEOUTS + "&dir="
+                + encode(directory().toString());
     }
 
     /** Returns a connection string with the addresses. An IPC client uses the server's media driver. */

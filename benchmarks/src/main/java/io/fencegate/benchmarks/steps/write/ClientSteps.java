@@ -176,8 +176,9 @@ public class ClientSteps {
         public void open() throws Throwable {
             driver = new StepDriver();
             gateway = new InlineGateway(driver);
-            caller = FencegateClient.connect(
-                    ClientConfig.of(driver.directory()).withGateway("aeron:ipc").withClientId(EventLoopFixture.CLIENT_ID));
+            caller = FencegateClient.connect(ClientConfig.of(driver.directory())
+                    .withGateway("aeron:ipc")
+                    .withClientId(EventLoopFixture.CLIENT_ID));
             writer = caller.openAsync(new Grant("benchmarks/steps", TOKEN, EventLoopFixture.CLIENT_ID, 60_000, 0));
             driver.await("requests", () -> writer.poll(listener, 1) >= 0 && gateway.isFound());
             gateway.admit(PAYLOAD_LENGTH);

@@ -147,7 +147,8 @@ public class EventLoopSteps {
             final long sequence = ++line.sequence;
             session.answers()
                     .reserve()
-                    .writeAccepted(Verdict.ACCEPTED, EventLoopFixture.HANDLE, EventLoopFixture.TOKEN, sequence, sequence);
+                    .writeAccepted(
+                            Verdict.ACCEPTED, EventLoopFixture.HANDLE, EventLoopFixture.TOKEN, sequence, sequence);
             session.answers().add();
             final int released = session.answers().release(session, sequence, 0, line.taker);
             if (released != 1) {
@@ -226,8 +227,8 @@ public class EventLoopSteps {
             }
         }
         if (line.stage.fences.sequenceLast(EventLoopFixture.HANDLE) != line.sequence) {
-            throw new WrongResponseException(
-                    "sequence=" + line.sequence + " accepted=" + line.stage.fences.sequenceLast(EventLoopFixture.HANDLE));
+            throw new WrongResponseException("sequence=" + line.sequence + " accepted="
+                    + line.stage.fences.sequenceLast(EventLoopFixture.HANDLE));
         }
         return line.sequence;
     }

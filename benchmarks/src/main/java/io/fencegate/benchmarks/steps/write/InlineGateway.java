@@ -65,7 +65,8 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         final long startNs = System.nanoTime();
         while (answers.availableWindow() < StepDriver.TERM_LENGTH >> 2) {
             if (System.nanoTime() - startNs > ROOM_DEADLINE_NS) {
-                throw new WrongResponseException("the response publication is full: window=" + answers.availableWindow());
+                throw new WrongResponseException(
+                        "the response publication is full: window=" + answers.availableWindow());
             }
             driver.work();
         }

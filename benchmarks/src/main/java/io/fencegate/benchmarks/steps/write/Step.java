@@ -64,7 +64,8 @@ public record Step(String thread, String label, Class<?> type, String method, St
     }
 
     private static Step table(final String resources, final String value) {
-        return rules("FenceTable.checkWrite, " + resources + " resources, random", "tableCheckWrite", "resources", value);
+        return rules(
+                "FenceTable.checkWrite, " + resources + " resources, random", "tableCheckWrite", "resources", value);
     }
 
     private static Step crc(final String length, final String value) {

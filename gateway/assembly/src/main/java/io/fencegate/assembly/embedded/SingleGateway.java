@@ -67,7 +67,7 @@ public final class SingleGateway implements EmbeddedGateway {
     }
 
     private void launch(final Floor floor) {
-        gateway =
-                Gateway.launch(config, floor, (agent, cause) -> failures.onFailure("gateway failed in " + agent, cause));
+        gateway = Gateway.launch(
+                config, floor, (agent, cause) -> failures.onFailure("gateway failed in " + agent, cause));
     }
 }

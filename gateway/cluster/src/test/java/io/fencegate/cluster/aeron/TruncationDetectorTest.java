@@ -41,7 +41,8 @@ class TruncationDetectorTest {
 
     @Test
     void aeronReportsATruncationToTheErrorHandler() {
-        assertTrue(Bytecode.of("io.aeron.cluster.Election", "onTruncateLogEntry").contains("ClusterEvent"));
+        assertTrue(
+                Bytecode.of("io.aeron.cluster.Election", "onTruncateLogEntry").contains("ClusterEvent"));
         assertTrue(Bytecode.of("io.aeron.cluster.Election", "handleError").contains("CountedErrorHandler.onError"));
     }
 

@@ -51,7 +51,8 @@ final class FenceScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> theTwinKeepsTheLaw() {
-        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, MapFenceTable::new)));
+        return scenarios()
+                .map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, MapFenceTable::new)));
     }
 
     @Test

@@ -104,12 +104,15 @@ final class LeaseScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> theTableKeepsTheLaw() {
-        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, ShippedLeaseTable::new)));
+        return scenarios()
+                .map(scenario ->
+                        DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, ShippedLeaseTable::new)));
     }
 
     @TestFactory
     Stream<DynamicTest> theTwinKeepsTheLaw() {
-        return scenarios().map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, PlainLeaseTable::new)));
+        return scenarios()
+                .map(scenario -> DynamicTest.dynamicTest(nameOf(scenario), () -> tell(scenario, PlainLeaseTable::new)));
     }
 
     @Test

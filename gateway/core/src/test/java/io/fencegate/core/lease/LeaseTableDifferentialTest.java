@@ -176,8 +176,8 @@ final class LeaseTableDifferentialTest {
     private String changeRule(final boolean isAllowed, final int who, final String prefix, final int rights) {
         final AccessRule rule = new AccessRule(new String[] {"*", "alice", "bob"}[who], prefix, rights);
         for (final LeaseRules rules : List.of(table, twin)) {
-            final AccessChange change =
-                    new AccessChange(99, rules.access().revision(), rules.access().revision(), isAllowed, rule);
+            final AccessChange change = new AccessChange(
+                    99, rules.access().revision(), rules.access().revision(), isAllowed, rule);
             assertNull(rules.access().change(change, new Principal("root")));
         }
         return "rule=" + rule + " allowed=" + isAllowed;
@@ -188,8 +188,8 @@ final class LeaseTableDifferentialTest {
         final LeaseLimits next = limits();
         for (final LeaseRules rules : List.of(table, twin)) {
             final long revision = rules.limits().revision();
-            assertNull(
-                    rules.limits().change(new LimitChange(clientId, revision, revision, LeaseLimit.all(next::valueOf))));
+            assertNull(rules.limits()
+                    .change(new LimitChange(clientId, revision, revision, LeaseLimit.all(next::valueOf))));
         }
         return next;
     }

@@ -26,7 +26,8 @@ final class BackupSteps {
     private static final long PAUSE_MS = 10_000;
 
     /** A trial gateway's settings name no sequencer. */
-    private static final List<String> FROM_SEQUENCER = List.of("--sequencer", TestDeployment.SEQUENCER.sequencerEndpoints());
+    private static final List<String> FROM_SEQUENCER =
+            List.of("--sequencer", TestDeployment.SEQUENCER.sequencerEndpoints());
 
     private final List<Path> all = new ArrayList<>();
     private final PartitionRun partition;
@@ -187,8 +188,8 @@ final class BackupSteps {
 
     /** Waits for a backup that must reach a position, restores it to a gateway of its own, and compares that. */
     private void compare(final Invocation backup, final long acknowledged) {
-        final Path directory =
-                Path.of(Invocation.field(deployment.finish(backup).requireSuccess().out(), "backup"));
+        final Path directory = Path.of(
+                Invocation.field(deployment.finish(backup).requireSuccess().out(), "backup"));
         partition.pauseLoad();
         final ContentCheck.Range range = ContentCheck.checkJournal(directory.resolve("journal"), partition.model());
         if (range.positionLast() < acknowledged) {

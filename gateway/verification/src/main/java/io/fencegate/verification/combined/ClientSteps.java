@@ -79,7 +79,8 @@ final class ClientSteps {
 
     private TimedOutWrites begin(final FencegateConnection connection, final boolean isDiskFull) {
         final ResourceModel resource = partition.model().resources().get(random.nextInt(PartitionModel.RESOURCES));
-        return deployment.supervisor()
+        return deployment
+                .supervisor()
                 .awaitResult(
                         "a holder with a short timeout to write",
                         () -> TimedOutWrites.tryBegin(connection, resource, isDiskFull, random));

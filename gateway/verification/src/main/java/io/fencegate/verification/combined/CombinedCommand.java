@@ -114,7 +114,10 @@ public final class CombinedCommand extends IsolatedCommand {
     }
 
     private void runRound(
-            final Installation installation, final String aeronDirectory, final long roundSeed, final Coverage<Count> totals) {
+            final Installation installation,
+            final String aeronDirectory,
+            final long roundSeed,
+            final Coverage<Count> totals) {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);

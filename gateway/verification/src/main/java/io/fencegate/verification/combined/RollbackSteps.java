@@ -116,7 +116,8 @@ final class RollbackSteps {
     private List<DirectorySnapshot> takeSnapshots(final List<Member> nodes) {
         final Gateway gateway = partition.gateway();
         final List<DirectorySnapshot> snapshots = new ArrayList<>();
-        SupervisedServer.whilePaused(nodes, () -> nodes.forEach(node -> snapshots.add(new DirectorySnapshot(gateway.dataOf(node)))));
+        SupervisedServer.whilePaused(
+                nodes, () -> nodes.forEach(node -> snapshots.add(new DirectorySnapshot(gateway.dataOf(node)))));
         return snapshots;
     }
 

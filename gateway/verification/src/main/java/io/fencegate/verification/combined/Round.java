@@ -54,7 +54,8 @@ final class Round {
             sequencer.start();
             partitions.forEach(partition -> threads.add(start(partition, totals)));
             // Every wait of a partition has a time limit of its own.
-            deployment.supervisor()
+            deployment
+                    .supervisor()
                     .await(
                             "the partitions",
                             Long.MAX_VALUE,

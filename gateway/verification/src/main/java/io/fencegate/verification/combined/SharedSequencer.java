@@ -68,7 +68,8 @@ final class SharedSequencer {
 
     /** Sends it SIGSTOP, and SIGCONT after a time. */
     synchronized void pause(final long durationMs) {
-        SupervisedServer.whilePaused(List.of(node), () -> deployment.supervisor().sleep(durationMs));
+        SupervisedServer.whilePaused(
+                List.of(node), () -> deployment.supervisor().sleep(durationMs));
     }
 
     /** Throws a VIOLATION if it has exited by itself. */

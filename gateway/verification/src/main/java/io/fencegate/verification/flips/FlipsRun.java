@@ -57,7 +57,12 @@ final class FlipsRun {
             final Path directory = Files.createDirectories(directories.next());
             final SampleJournal sample = new SampleJournal();
             final Folder whole = opener.submit(() -> sample.make(directory)).get();
-            run.damage(whole, new DamageChecker(directory, whole, sample.synced(), stderr), opener, places, new Random(seed));
+            run.damage(
+                    whole,
+                    new DamageChecker(directory, whole, sample.synced(), stderr),
+                    opener,
+                    places,
+                    new Random(seed));
             return run;
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
@@ -73,7 +78,11 @@ final class FlipsRun {
     }
 
     private void damage(
-            final Folder whole, final DamageChecker checker, final ExecutorService opener, final int places, final Random random)
+            final Folder whole,
+            final DamageChecker checker,
+            final ExecutorService opener,
+            final int places,
+            final Random random)
             throws InterruptedException {
         for (int place = 0; place < places; place++) {
             final Damage damage = Damage.next(whole, random);

@@ -88,7 +88,8 @@ final class FloodActor {
             }
             System.out.println(LineMessage.of(POUR));
         } else {
-            System.out.println(LineMessage.of(HOLD).with("sent", generator.sent()).with("serial", generator.serial()));
+            System.out.println(
+                    LineMessage.of(HOLD).with("sent", generator.sent()).with("serial", generator.serial()));
             generator.close();
             generator = null;
         }

@@ -42,7 +42,8 @@ final class FloodedGateway implements AutoCloseable {
     FloodedGateway(final LocalDeployment deployment) {
         final Path keyFile = DataDirectory.sealKey(deployment.directory());
         final SealKey key = SealKeyFile.create(keyFile);
-        final String aeronDirectory = deployment.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        final String aeronDirectory =
+                deployment.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
         gateway = deployment.startServer(
                 "gateway", "gateway", "--floor", "0", "--set", Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));

@@ -146,7 +146,8 @@ public final class MountNamespace {
                     .waitFor();
             return code == 0 ? copy.resolve(directory.getFileName()) : directory;
         } catch (final IOException failed) {
-            throw new CommandException(ExitCode.IMPOSSIBLE, "cannot copy: dir=" + directory + " " + failed.getMessage());
+            throw new CommandException(
+                    ExitCode.IMPOSSIBLE, "cannot copy: dir=" + directory + " " + failed.getMessage());
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return directory;

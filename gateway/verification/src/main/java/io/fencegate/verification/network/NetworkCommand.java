@@ -176,8 +176,8 @@ public final class NetworkCommand extends IsolatedCommand {
         }
         all.putAll(settings);
         final Path images = disk == null ? null : disk.toAbsolutePath();
-        final NetworkDeployment deployment =
-                new NetworkDeployment(members, new NetworkDeployment.Platform(stepsClocks(plan), hasTunnels, images, kind), all);
+        final NetworkDeployment deployment = new NetworkDeployment(
+                members, new NetworkDeployment.Platform(stepsClocks(plan), hasTunnels, images, kind), all);
         final ResultLine summary = new ResultLine()
                 .with("members", members)
                 .with("seed", seed)

@@ -81,9 +81,11 @@ final class NetworkDeployment {
                     hosts().stream().map(host -> member(service, host, options)).toList();
             clusters.put(
                     service,
-                    new ServerCluster<>(service.toString(), members, host -> aeronDirectory(service.toString() + host)));
+                    new ServerCluster<>(
+                            service.toString(), members, host -> aeronDirectory(service.toString() + host)));
         }
-        proxy = deployment.proxy("proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
+        proxy = deployment.proxy(
+                "proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
         driver = deployment.server(DRIVER, "driver", directories(DRIVER));
     }
 

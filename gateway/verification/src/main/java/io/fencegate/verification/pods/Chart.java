@@ -65,7 +65,11 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
         try {
             final Path values = Files.writeString(
                     directory.resolve("values.yaml"),
-                    VALUES.formatted(Network.address(Network.CLIENTS), Installation.QUICK_FLAGS, LOG_BUDGET, ClusterWorkload.FENCES));
+                    VALUES.formatted(
+                            Network.address(Network.CLIENTS),
+                            Installation.QUICK_FLAGS,
+                            LOG_BUDGET,
+                            ClusterWorkload.FENCES));
             final String chart =
                     checkout.resolve(OciImage.SOURCES).resolve("chart").toString();
             final List<String> helm =

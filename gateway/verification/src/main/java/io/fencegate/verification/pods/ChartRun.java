@@ -197,7 +197,8 @@ final class ChartRun {
                 growthMax[0] = Math.max(growthMax[0], used(survivors.get(i)) - usedBefore[i]);
             }
             if (growthMax[0] > DISK_GROWTH_MAX) {
-                throw Checks.violation("a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
+                throw Checks.violation(
+                        "a node's volume grew by " + growthMax[0] + " bytes, more than " + DISK_GROWTH_MAX);
             }
             return Metrics.highest(survivors, Metrics.COMMITTED) >= from + BUDGETS * Chart.LOG_BUDGET;
         });

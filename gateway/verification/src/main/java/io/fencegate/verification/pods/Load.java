@@ -40,9 +40,7 @@ final class Load implements AutoCloseable {
                 .strip()
                 .substring(PRINCIPAL.length() + 1);
         config = ClientConfig.of(aeronDirectory)
-                .withSequencer(
-                        chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"),
-                        Network.clientEgress())
+                .withSequencer(chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"), Network.clientEgress())
                 .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
                 .withCredentials(PRINCIPAL, secret);
         tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);

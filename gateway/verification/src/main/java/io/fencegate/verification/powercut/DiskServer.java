@@ -159,7 +159,10 @@ final class DiskServer {
     private void init() {
         final int readahead = request.getInt(REQUEST_HEADER_LENGTH + 8);
         response.putInt(PROTOCOL_MAJOR).putInt(PROTOCOL_MINOR).putInt(readahead).putInt(BIG_WRITES);
-        response.putShort((short) 0).putShort((short) 0).putInt(WRITE_LENGTH_MAX).putInt(1);
+        response.putShort((short) 0)
+                .putShort((short) 0)
+                .putInt(WRITE_LENGTH_MAX)
+                .putInt(1);
         response.put(new byte[36]);
     }
 

@@ -112,8 +112,9 @@ public final class PowercutCommand extends IsolatedCommand {
             }
             print(durability, headroom, done, rounds, result);
             if (!result.isKept()) {
-                terminal().printError(
-                        result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
+                terminal()
+                        .printError(
+                                result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
             return result.isKept();
         }
@@ -126,11 +127,11 @@ public final class PowercutCommand extends IsolatedCommand {
             final CrashRounds rounds,
             final ComparisonResult result) {
         print(result.appendTo(new ResultLine()
-                        .with("cuts", done)
-                        .with("durability", durability.name().toLowerCase(Locale.ROOT))
-                        .with("ceilingHeadroom", headroom)
-                        .with("cutInStart", rounds.endedInStart())
-                        .with("pendingMost", rounds.pendingMost())));
+                .with("cuts", done)
+                .with("durability", durability.name().toLowerCase(Locale.ROOT))
+                .with("ceilingHeadroom", headroom)
+                .with("cutInStart", rounds.endedInStart())
+                .with("pendingMost", rounds.pendingMost())));
         terminal().flush();
     }
 }

@@ -124,12 +124,12 @@ final class ProxiesRun {
     /** Hits a proxy through which a holder is appending, and gives that holder time to move to the other. */
     private void inject(final Fault fault) {
         holders.forEach(holder -> holder.keepAppending(true));
-        final SupervisedServer proxy = deployment.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
+        final SupervisedServer proxy =
+                deployment.supervisor().awaitResult("a remote holder to append", this::steadyProxy);
         final long failovers = coverage.count(Case.FAILOVER);
         javaClients.recorder().fault(fault + "-" + proxy);
         switch (fault) {
-            case PAUSE, LONG_PAUSE, PAUSE_AND_KILL ->
-                proxy.pause();
+            case PAUSE, LONG_PAUSE, PAUSE_AND_KILL -> proxy.pause();
             case KILL, STOP -> proxy.stop(fault == Fault.STOP);
             default -> {
                 gateway.stop(
@@ -171,8 +171,7 @@ final class ProxiesRun {
                 .map(node -> HistoryRecorder.recordsOf(node.journal(), name -> true))
                 .reduce((one, other) -> one.size() > other.size() ? one : other)
                 .orElseThrow();
-        final History history =
-                remote.merge(javaClients.events(), journal);
+        final History history = remote.merge(javaClients.events(), journal);
         Evidence.saveHistory(history, deployment.root().resolve("history.txt"));
         final FinalCheck check = new FinalCheck(coverage.appendTo(summary, CASES));
         check.history(history, null);

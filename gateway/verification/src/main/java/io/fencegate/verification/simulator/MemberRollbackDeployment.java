@@ -41,7 +41,8 @@ final class MemberRollbackDeployment implements Deployment {
     private boolean isHealed;
     private String failure;
 
-    MemberRollbackDeployment(final ReplicatedDeployment replicated, final SiteContext context, final SeededRandom random) {
+    MemberRollbackDeployment(
+            final ReplicatedDeployment replicated, final SiteContext context, final SeededRandom random) {
         this.replicated = replicated;
         this.context = context;
         this.random = random;

@@ -24,7 +24,8 @@ import java.util.List;
  *
  * <p>One thread.
  */
-record ReplicatedDeployment(ReplicaCluster cluster, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
+record ReplicatedDeployment(
+        ReplicaCluster cluster, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
         implements Deployment {
     private static final long SUCCESSOR_SERVES_MAX_NS = 1_500_000_000L;
     private static final long LAG_AFTER_NS = 1_500_000_000L;
@@ -106,7 +107,8 @@ record ReplicatedDeployment(ReplicaCluster cluster, Scheduler scheduler, SeededR
     void kill(final SimulatedMember member, final boolean isPowerLost, final long downNs) {
         if (member.isUp()) {
             counters.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
-            history.add(Event.at(scheduler.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
+            history.add(
+                    Event.at(scheduler.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
             member.kill();
             if (isPowerLost) {
                 member.losePower();

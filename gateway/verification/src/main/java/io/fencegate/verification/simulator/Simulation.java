@@ -115,14 +115,21 @@ public final class Simulation {
     private Deployment deploy(final GatewaySettings ofGateway) {
         final SeededRandom own = random.of("gateway");
         final SiteContext sites = new SiteContext(
-                scheduler, network, this::nodes, settings, new CheckInChecker(scheduler, counters, findings), counters, history);
+                scheduler,
+                network,
+                this::nodes,
+                settings,
+                new CheckInChecker(scheduler, counters, findings),
+                counters,
+                history);
         if (settings.replicas().isReplicated()) {
             final ReplicaCluster members =
                     new ReplicaCluster(scheduler, network, settings.replicas(), ofGateway, own, counters, history);
             if (plan.has(StimulusKind.UPGRADE_MEMBERS)) {
                 members.members().forEach(SimulatedMember::startUnnumbered);
             }
-            final ReplicatedDeployment replicated = new ReplicatedDeployment(members, scheduler, random, counters, history);
+            final ReplicatedDeployment replicated =
+                    new ReplicatedDeployment(members, scheduler, random, counters, history);
             return settings.cluster().hasCheckIns()
                     ? new MemberRollbackDeployment(replicated, sites, random.of("sites"))
                     : replicated;
@@ -149,7 +156,8 @@ public final class Simulation {
         try {
             live();
         } catch (final RuntimeException escaped) {
-            return new Outcome(plan, history, counters, scheduler.nowNs(), "an exception escaped: " + escaped, findings);
+            return new Outcome(
+                    plan, history, counters, scheduler.nowNs(), "an exception escaped: " + escaped, findings);
         }
         String broken = brokenState();
         if (gateway.failure() == null && gateway.unsettled() == null) {

@@ -18,7 +18,8 @@ import io.fencegate.verification.simulator.plan.StimulusKind;
 import java.util.List;
 
 /** Injects faults into a single gateway. One thread. */
-record SingleDeployment(SimulatedGateway gateway, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
+record SingleDeployment(
+        SimulatedGateway gateway, Scheduler scheduler, SeededRandom random, FaultCounters counters, History history)
         implements Deployment {
     @Override
     public List<? extends Actor> processes() {

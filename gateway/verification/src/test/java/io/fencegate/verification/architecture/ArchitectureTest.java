@@ -113,7 +113,8 @@ class ArchitectureTest {
 
     @Test
     void aCycleIsNoticed() {
-        final EvaluationResult result = evaluate(ArchitectureRules.noCyclesIn("core"), NamesAPort.class, LooksBack.class);
+        final EvaluationResult result =
+                evaluate(ArchitectureRules.noCyclesIn("core"), NamesAPort.class, LooksBack.class);
         assertTrue(result.hasViolation());
         assertTrue(report(result).contains("Cycle detected"), () -> report(result));
     }

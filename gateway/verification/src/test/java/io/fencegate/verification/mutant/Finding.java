@@ -14,8 +14,7 @@ import java.util.Locale;
  * @param shrunk how much has to be done to it
  * @param others properties that seeds before it broke first
  */
-record Finding(
-        Mutant mutant, String property, String sentence, long seed, int whole, int shrunk, List<String> others) {
+record Finding(Mutant mutant, String property, String sentence, long seed, int whole, int shrunk, List<String> others) {
     /** How many seeds it took. */
     long seeds() {
         return seed - mutant.from() + 1;

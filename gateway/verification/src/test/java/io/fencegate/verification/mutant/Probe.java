@@ -30,7 +30,8 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
     public List<String> apply(final Long seed, final String request) {
         final String[] words = request.split(" ");
         final String question = words[1];
-        final CheckedRun checked = CheckedRun.of(SimulationMode.valueOf(words[0]).plan(seed));
+        final CheckedRun checked =
+                CheckedRun.of(SimulationMode.valueOf(words[0]).plan(seed));
         if (checked.failure() == null) {
             return List.of();
         }

@@ -105,7 +105,9 @@ final class Recorder {
         switch (response.word()) {
             case "GRANTED", "REVOKED" -> event.token(response.tokenOf("token"));
             case "OPENED" ->
-                event.token(call.token()).sequence(response.numberOf("sequence")).crc(response.runningCrc());
+                event.token(call.token())
+                        .sequence(response.numberOf("sequence"))
+                        .crc(response.runningCrc());
             case "FOUND" ->
                 event.token(response.tokenOf("token"))
                         .sequence(response.numberOf("sequence"))

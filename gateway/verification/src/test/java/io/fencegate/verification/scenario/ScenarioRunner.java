@@ -103,7 +103,8 @@ public final class ScenarioRunner {
             grantsOf(call.actor()).put(call.resource(), response.tokenOf("token"));
         }
         final boolean isTrue = response.word().equals(line.expected())
-                && line.fields().entrySet().stream().allMatch(field -> isTrue(field.getKey(), field.getValue(), response));
+                && line.fields().entrySet().stream()
+                        .allMatch(field -> isTrue(field.getKey(), field.getValue(), response));
         if (!isTrue) {
             final String fields = line.fields().entrySet().stream()
                     .map(field -> " " + field.getKey() + "=" + field.getValue())

@@ -97,7 +97,8 @@ final class ScenarioRunnerTest {
                 "B read -> FOUND payload=\"b\""
             })
     void aWrongFieldFails(final String line) {
-        final ScenarioException untrue = assertThrows(ScenarioException.class, () -> play(BEGINNING + line + "\n" + END));
+        final ScenarioException untrue =
+                assertThrows(ScenarioException.class, () -> play(BEGINNING + line + "\n" + END));
 
         assertTrue(untrue.getMessage().startsWith("lies.txt:6: " + line), untrue::getMessage);
         assertTrue(untrue.getMessage().contains("actual:"), untrue::getMessage);
@@ -128,7 +129,8 @@ final class ScenarioRunnerTest {
                 "journal\n"
             })
     void anInvalidLineFails(final String line) {
-        final ScenarioException error = assertThrows(ScenarioException.class, () -> play(BEGINNING + line + "\n" + END));
+        final ScenarioException error =
+                assertThrows(ScenarioException.class, () -> play(BEGINNING + line + "\n" + END));
 
         assertTrue(error.getMessage().startsWith("lies.txt:"), error::getMessage);
     }
@@ -164,7 +166,8 @@ final class ScenarioRunnerTest {
                 + "A write 2 \"late\" -> STALE_TOKEN fence=8\n" + END);
         HistoryAssertions.check(response);
         final History lie = new History(response.header());
-        response.events().forEach(event -> lie.add(EventText.parse(event.toString().replace("STALE_TOKEN", "ACCEPTED"))));
+        response.events()
+                .forEach(event -> lie.add(EventText.parse(event.toString().replace("STALE_TOKEN", "ACCEPTED"))));
 
         assertThrows(AssertionError.class, () -> HistoryAssertions.check(lie));
     }

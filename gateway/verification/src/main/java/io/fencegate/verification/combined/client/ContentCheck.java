@@ -144,7 +144,9 @@ public final class ContentCheck {
                 != gateway.partition().index()) {
             return;
         }
-        deployment.await("a read of " + name, () -> attempt("the gateway at " + gateway.addresses().members(), name, check));
+        deployment.await(
+                "a read of " + name,
+                () -> attempt("the gateway at " + gateway.addresses().members(), name, check));
     }
 
     private static boolean attempt(final String source, final String name, final Predicate<String> check) {

@@ -20,7 +20,8 @@ public final class Follower implements AutoCloseable {
     private String refusal = "";
 
     /** Starts to follow from a position. */
-    public Follower(final TestDeployment deployment, final Gateway gateway, final ResourceModel resource, final long from) {
+    public Follower(
+            final TestDeployment deployment, final Gateway gateway, final ResourceModel resource, final long from) {
         this.resource = resource;
         positionFrom = from;
         invocation = deployment.start(

@@ -64,7 +64,10 @@ public final class WriteLoad implements AutoCloseable {
 
     /** Starts the threads. The job's contenders share the media driver in {@code aeronDirectory}. */
     public WriteLoad(
-            final PartitionModel model, final Coverage<Count> counts, final String aeronDirectory, final Random random) {
+            final PartitionModel model,
+            final Coverage<Count> counts,
+            final String aeronDirectory,
+            final Random random) {
         this.aeronDirectory = aeronDirectory;
         this.model = model;
         this.counts = counts;

@@ -73,7 +73,8 @@ public final class Gateway implements AutoCloseable {
                 args.addAll(List.of("--node", i));
             }
             if (usesInit) {
-                args.addAll(List.of("--set", Settings.METRICS_LISTEN.name() + "=" + addresses.endpoint(i, METRICS_PORT_OFFSET)));
+                args.addAll(List.of(
+                        "--set", Settings.METRICS_LISTEN.name() + "=" + addresses.endpoint(i, METRICS_PORT_OFFSET)));
                 args.addAll(PATIENTLY);
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();

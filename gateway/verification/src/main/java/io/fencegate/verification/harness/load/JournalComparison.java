@@ -33,7 +33,8 @@ public final class JournalComparison {
     private long fencesLost;
     private String first;
 
-    private JournalComparison(final List<WriteTracker> trackers, final boolean writesSurvive, final Set<String> shared) {
+    private JournalComparison(
+            final List<WriteTracker> trackers, final boolean writesSurvive, final Set<String> shared) {
         this.shared = shared;
         this.trackers = trackers;
         this.writesSurvive = writesSurvive;
@@ -133,8 +134,9 @@ public final class JournalComparison {
         if (outcome == WriteTracker.REFUSED) {
             return "a write that was told refused";
         }
-        final long number =
-                record.isDeletion() ? WriteTracker.DELETION : tracker.payload().numberOf(record.bytes(), record.token());
+        final long number = record.isDeletion()
+                ? WriteTracker.DELETION
+                : tracker.payload().numberOf(record.bytes(), record.token());
         if (number != tracker.number(record.sequence())) {
             return "not the bytes that were sent";
         }

@@ -89,8 +89,8 @@ public final class GatewayHost implements AutoCloseable {
     /** Starts the JVM of the next gateway, which waits until it is needed. */
     public void standBy() {
         if (standby == null) {
-            final List<String> main = new ArrayList<>(
-                    List.of(StandbyGateway.class.getName(), processes.directory().toString(), aeronDirectory()));
+            final List<String> main = new ArrayList<>(List.of(
+                    StandbyGateway.class.getName(), processes.directory().toString(), aeronDirectory()));
             main.addAll(settings);
             standby = processes.launchWorker("gateway", flags, main);
         }

@@ -66,7 +66,10 @@ public final class ServerCluster<S extends SupervisedServer> {
 
     /** Returns the highest commit position. */
     public long commitPosition() {
-        return indexes().mapToLong(index -> status(index).commitPosition()).max().orElseThrow();
+        return indexes()
+                .mapToLong(index -> status(index).commitPosition())
+                .max()
+                .orElseThrow();
     }
 
     private IntStream indexes() {

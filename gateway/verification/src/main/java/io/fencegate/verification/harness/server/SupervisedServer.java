@@ -114,8 +114,8 @@ public class SupervisedServer {
         Await.until(name + " to exit", () -> !isAlive() || System.nanoTime() - deadlineNs > 0);
         kill();
         if (process.exitCode() != 0) {
-            throw Checks.violation(name + " exited with " + process.exitCode() + " after SIGTERM; its log ends: "
-                            + logTail());
+            throw Checks.violation(
+                    name + " exited with " + process.exitCode() + " after SIGTERM; its log ends: " + logTail());
         }
     }
 

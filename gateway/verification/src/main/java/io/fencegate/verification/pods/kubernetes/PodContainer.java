@@ -63,7 +63,9 @@ final class PodContainer {
             launch.entrypoint(spec.texts("command"));
         }
         server = new SupervisedServer(
-                name, site.logs(), () -> ChildProcess.startCommand(name, site.logs(), launch.command(spec.texts("args"))));
+                name,
+                site.logs(),
+                () -> ChildProcess.startCommand(name, site.logs(), launch.command(spec.texts("args"))));
         resetProbes();
     }
 

@@ -55,7 +55,10 @@ public final class MemberSite {
 
     /** Supervises a member. {@code onTaken} is called when it is refused as one of a replaced cluster. */
     public MemberSite(
-            final SimulatedMember member, final SiteContext context, final SeededRandom random, final Runnable onTaken) {
+            final SimulatedMember member,
+            final SiteContext context,
+            final SeededRandom random,
+            final Runnable onTaken) {
         this.member = member;
         this.context = context;
         this.random = random;

@@ -47,14 +47,16 @@ public final class InitClient extends Actor {
     private RegistryChecker.Call call;
 
     /** Creates an idle client. All clients of a run share one checker. */
-    public InitClient(final String name, final ClientContext context, final RegistryChecker checker, final SeededRandom random) {
+    public InitClient(
+            final String name, final ClientContext context, final RegistryChecker checker, final SeededRandom random) {
         super(name, context.scheduler());
         this.checker = checker;
         this.random = random;
         clientId = random.bits() | 1;
         final Jitter jitter = random::jitter;
         engine = new LeaseEngine(clientId, context.times(), new RequestIds(random.bits()), jitter, clockNs());
-        sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
+        sequencer =
+                new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }
 
     /** Registers a new journal, or an earlier one again: with the same request, or as one that exists by now. */

@@ -43,7 +43,8 @@ public final class KeyOperator extends Actor {
      * @param onFileChanged told when other keys are in the file
      * @param random of numbers and pauses
      */
-    public KeyOperator(final ClientContext context, final KeyFile file, final Runnable onFileChanged, final SeededRandom random) {
+    public KeyOperator(
+            final ClientContext context, final KeyFile file, final Runnable onFileChanged, final SeededRandom random) {
         super("operator", context.scheduler());
         this.context = context;
         this.file = file;
@@ -52,7 +53,8 @@ public final class KeyOperator extends Actor {
         requestIds = new RequestIds(random.bits());
         final Jitter jitter = random::jitter;
         engine = new LeaseEngine(clientId, context.times(), requestIds, jitter, clockNs());
-        sequencer = new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
+        sequencer =
+                new SequencerPort(this, context.nodes(), context.network(), engine.session(), context.times(), jitter);
     }
 
     /** Goes one step on: a new key, or the end of the old one, once the new one was seen to be live. */

@@ -63,7 +63,8 @@ public final class SimulatedClient extends Actor {
      * @param random the source of its client ID, request IDs and jitter
      * @param isZombie whether it keeps writing after it has learned that its lease is lost
      */
-    public SimulatedClient(final String name, final ClientContext context, final SeededRandom random, final boolean isZombie) {
+    public SimulatedClient(
+            final String name, final ClientContext context, final SeededRandom random, final boolean isZombie) {
         super(name, context.scheduler());
         final CallTimes times = context.times();
         this.context = context;

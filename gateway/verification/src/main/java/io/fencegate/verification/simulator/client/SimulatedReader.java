@@ -228,6 +228,8 @@ final class SimulatedReader {
     }
 
     private EventBuilder event(final EventKind kind) {
-        return Event.at(context.scheduler().nowNs(), client.name(), kind).op(number).resource(resource);
+        return Event.at(context.scheduler().nowNs(), client.name(), kind)
+                .op(number)
+                .resource(resource);
     }
 }

@@ -24,7 +24,11 @@ public final class Network {
      * @param random of delays and losses
      * @param counters of what went wrong
      */
-    public Network(final Scheduler scheduler, final NetworkSettings settings, final SeededRandom random, final FaultCounters counters) {
+    public Network(
+            final Scheduler scheduler,
+            final NetworkSettings settings,
+            final SeededRandom random,
+            final FaultCounters counters) {
         this.scheduler = scheduler;
         this.settings = settings;
         this.random = random;
@@ -80,7 +84,9 @@ public final class Network {
      * @return a stream that keeps the order and loses nothing but its end, or one that keeps nothing, as the settings say
      */
     public Stream stream(final Actor from, final Actor to) {
-        return settings.isDatagram() ? new DatagramStream(this, from, to) : new OrderedStream(this, scheduler, from, to);
+        return settings.isDatagram()
+                ? new DatagramStream(this, from, to)
+                : new OrderedStream(this, scheduler, from, to);
     }
 
     /** {@return whether a stream delivers its messages in order and at most once, as Aeron does} */

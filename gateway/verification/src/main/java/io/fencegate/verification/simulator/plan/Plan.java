@@ -43,8 +43,20 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
             final StimulusKind kind = random.pick(urn);
             stimuli.add(draw(kind, random.between(0, endNs), random));
         }
-        addAlone(StimulusKind.RAISE_FLOOR, FLOORS_PERCENT, FLOORS_MAX, new SeededRandom(seed).of("floor"), endNs, stimuli);
-        addAlone(StimulusKind.CHANGE_LIMIT, LIMITS_PERCENT, LIMITS_MAX, new SeededRandom(seed).of("limit"), endNs, stimuli);
+        addAlone(
+                StimulusKind.RAISE_FLOOR,
+                FLOORS_PERCENT,
+                FLOORS_MAX,
+                new SeededRandom(seed).of("floor"),
+                endNs,
+                stimuli);
+        addAlone(
+                StimulusKind.CHANGE_LIMIT,
+                LIMITS_PERCENT,
+                LIMITS_MAX,
+                new SeededRandom(seed).of("limit"),
+                endNs,
+                stimuli);
         addAlone(
                 StimulusKind.TAKE_OVER,
                 TAKE_OVERS_PERCENT,

@@ -37,7 +37,13 @@ public final class ReplicaCluster {
             final History history) {
         final MemberLinks links = new MemberLinks(scheduler, network, random, counters, members);
         context = new MemberContext(
-                scheduler, settings, gateway, links, random, counters, new AcknowledgedRecords(scheduler, history, counters));
+                scheduler,
+                settings,
+                gateway,
+                links,
+                random,
+                counters,
+                new AcknowledgedRecords(scheduler, history, counters));
         for (int id = 0; id < settings.members(); id++) {
             members.add(new SimulatedMember(context, id, members));
         }

@@ -46,7 +46,8 @@ public record CheckedRun(Outcome outcome, Findings findings, Failure failure) {
             return new CheckedRun(outcome, findings, null);
         }
         final Violation first = findings.violations().get(0);
-        return new CheckedRun(outcome, findings, new Failure(first.property().name(), first.sentence(), first.events()));
+        return new CheckedRun(
+                outcome, findings, new Failure(first.property().name(), first.sentence(), first.events()));
     }
 
     /** Searches for a linearization only if a resource has few calls, because the search is exponential. */

@@ -44,7 +44,10 @@ final class SimulatedNode extends Actor {
     private long clockOffsetMs;
 
     SimulatedNode(
-            final SimulatedCluster cluster, final Scheduler scheduler, final ClusterSettings settings, final int index) {
+            final SimulatedCluster cluster,
+            final Scheduler scheduler,
+            final ClusterSettings settings,
+            final int index) {
         super("node" + index, scheduler);
         this.cluster = cluster;
         this.settings = settings;

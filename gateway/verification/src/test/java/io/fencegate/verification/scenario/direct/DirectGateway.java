@@ -118,7 +118,9 @@ final class DirectGateway implements AutoCloseable {
             case DUPLICATE -> {
                 table.lastRecord(handle, record);
                 final boolean isLast = call.sequence() == table.sequenceLast(handle);
-                return isLast ? Response.of(verdict).record(record.generation(), record.position()) : Response.of(verdict);
+                return isLast
+                        ? Response.of(verdict).record(record.generation(), record.position())
+                        : Response.of(verdict);
             }
             case SEQUENCE_GAP -> {
                 return Response.of(verdict).field("expected", table.sequenceLast(handle) + 1);

@@ -224,7 +224,10 @@ final class RealFixture implements Fixture {
         final long clientId = ThreadLocalRandom.current().nextLong();
         try (WireClient gatewayClient = new WireClient(shared.aeron(), channels, clientId, new HashMap<>())) {
             long token = Token.of(1, 1);
-            while (gatewayClient.open(new Grant(resource, token, clientId, 1, 0)).word().equals(Verdict.OPENED.name())) {
+            while (gatewayClient
+                    .open(new Grant(resource, token, clientId, 1, 0))
+                    .word()
+                    .equals(Verdict.OPENED.name())) {
                 token++;
             }
         }

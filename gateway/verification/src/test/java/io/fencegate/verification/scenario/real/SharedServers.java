@@ -54,7 +54,8 @@ final class SharedServers implements AutoCloseable {
 
     /** The sequencer of a scenario: the shared one, unless the scenario has other nodes, or begins with its first term. */
     RealSequencer sequencer(final Scenario scenario) {
-        final boolean isShared = scenario.sequencerNodes() == 1 && scenario.isSealed() && !scenario.hasAction(Action.Kind.ALL_LOST);
+        final boolean isShared =
+                scenario.sequencerNodes() == 1 && scenario.isSealed() && !scenario.hasAction(Action.Kind.ALL_LOST);
         if (isShared && shared != null) {
             return shared;
         }

@@ -50,7 +50,11 @@ final class WireClient implements GatewayClient {
     private long correlationId;
 
     /** A pen. @param handles that the gateway gave to anybody: it gives the same ones to all */
-    WireClient(final Aeron aeron, final GatewayChannels channels, final long clientId, final Map<String, Integer> handles) {
+    WireClient(
+            final Aeron aeron,
+            final GatewayChannels channels,
+            final long clientId,
+            final Map<String, Integer> handles) {
         this.aeron = aeron;
         this.channels = channels;
         this.clientId = clientId;

@@ -94,6 +94,7 @@ public record Scenario(String name, Set<FixtureKind> fixtures, Map<String, Strin
      */
     public boolean isEverCutOff(final String actor) {
         return lines.stream()
-                .anyMatch(line -> line.action() == Action.Kind.CUT && line.actor().equals(actor));
+                .anyMatch(
+                        line -> line.action() == Action.Kind.CUT && line.actor().equals(actor));
     }
 }

@@ -10,7 +10,8 @@ public final class ScenarioException extends RuntimeException {
     }
 
     /** Reports a step whose result differs from the expected one. */
-    public ScenarioException(final String place, final FixtureKind fixture, final String expected, final String actual) {
+    public ScenarioException(
+            final String place, final FixtureKind fixture, final String expected, final String actual) {
         super(place + ": fixture=" + fixture.text() + "\n  expected: " + expected + "\n  actual:   " + actual);
     }
 }

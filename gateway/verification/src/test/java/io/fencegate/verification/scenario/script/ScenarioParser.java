@@ -55,8 +55,8 @@ import java.util.regex.Pattern;
  */
 public final class ScenarioParser {
     private static final Pattern HEAD = Pattern.compile("([a-z ]+):\\s*(.+)");
-    private static final Set<String> HEADS =
-            Set.of(Scenario.FIXTURES, Scenario.WHY, Scenario.BY_HAND, Scenario.NO_SEALS, Scenario.NO_SPACE, Scenario.NODES);
+    private static final Set<String> HEADS = Set.of(
+            Scenario.FIXTURES, Scenario.WHY, Scenario.BY_HAND, Scenario.NO_SEALS, Scenario.NO_SPACE, Scenario.NODES);
     private static final Pattern WORD = Pattern.compile("[^\\s\"]*\"[^\"]*\"|\\S+");
     private static final Pattern RESOURCE = Pattern.compile("[a-z][a-z0-9/_-]*");
     private static final String ARROW = "->";

@@ -29,7 +29,9 @@ public final class Scenarios {
 
     /** The scenarios of a fixture. @param fixture on which they can be played @return in the order of their names */
     public static List<Scenario> on(final FixtureKind fixture) {
-        return all().stream().filter(scenario -> scenario.fixtures().contains(fixture)).toList();
+        return all().stream()
+                .filter(scenario -> scenario.fixtures().contains(fixture))
+                .toList();
     }
 
     private static Scenario read(final Path file) {
