@@ -140,7 +140,7 @@ public final class ClusterNode implements AutoCloseable {
      * @throws DirectoryInUseException if a node is running there
      * @throws UncheckedIOException if the files cannot be moved
      */
-    public static Path setAside(final Path directory) {
+    static Path setAside(final Path directory) {
         return NodeDirectories.setAside(directory);
     }
 

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
  * A client that acquires a lock and gives it back, over and over, and a second one that must not get it meanwhile. Each
  * grant's number must be higher than all before, whoever got it. One thread at a time.
  */
-public final class LockLoad implements AutoCloseable {
+final class LockLoad implements AutoCloseable {
     private final PeerLock first;
     private final PeerLock second;
     private final ClosedLoop loop;

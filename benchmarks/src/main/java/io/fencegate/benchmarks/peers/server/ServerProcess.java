@@ -85,7 +85,7 @@ public final class ServerProcess implements AutoCloseable {
         return port;
     }
 
-    public boolean isAlive() {
+    boolean isAlive() {
         return process.isAlive();
     }
 

@@ -34,7 +34,7 @@ public final class AsyncOutput {
     private AsyncOutput() {}
 
     /** Queues a task that prints a message. */
-    public static void submit(final Runnable printer) {
+    static void submit(final Runnable printer) {
         EXECUTOR.execute(printer);
     }
 

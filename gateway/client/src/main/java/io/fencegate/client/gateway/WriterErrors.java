@@ -174,7 +174,7 @@ public final class WriterErrors {
         return writer.life().stopReason() == null ? refusalOfOldest(writer) : stopCause(writer, gateway);
     }
 
-    public static FencegateException refusal(
+    static FencegateException refusal(
             final Grant grant,
             final Verdict verdict,
             final long fenceToken,

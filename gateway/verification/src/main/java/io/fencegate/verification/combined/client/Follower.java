@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A {@code fencegate read --follow} process, whose output is compared with the model. Not thread-safe. */
-public final class Follower implements AutoCloseable {
+final class Follower implements AutoCloseable {
     private final List<StoredRecord> printed = new ArrayList<>();
     private final ResourceModel resource;
     private final Invocation invocation;

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
  *
  * <p>The {@link LocalDeployment} ends them. Not thread-safe.
  */
-public final class LoopbackDeployment {
+final class LoopbackDeployment {
     private static final int NODES = 3;
     private static final String HOST = "localhost";
     private static final Path MEMORY = Path.of("/dev/shm");

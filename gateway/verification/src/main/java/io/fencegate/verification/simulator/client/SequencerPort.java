@@ -83,7 +83,7 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
     }
 
     /** Whether there is a session with the leader. @return true if so */
-    public boolean isConnected() {
+    boolean isConnected() {
         return sessionId != 0;
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
  *
  * <p>Pure functions; any thread.
  */
-public final class MemberRollbackPlans {
+final class MemberRollbackPlans {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long END_NS = 24 * SECOND_NS;
     private static final int FAULT_PERCENT = 30;

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>Pure functions; any thread.
  */
-public final class RollbackPlans {
+final class RollbackPlans {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int FAULT_PERCENT = 50;
     private static final int SEQUENCER_LOSS_PERCENT = 20;

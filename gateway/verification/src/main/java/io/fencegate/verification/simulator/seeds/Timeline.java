@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * <p>One thread.
  */
-public final class Timeline {
+final class Timeline {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int COLUMN_LENGTH = 26;
     private static final int LINES_MAX = 120;
