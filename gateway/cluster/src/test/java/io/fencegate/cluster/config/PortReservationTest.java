@@ -40,7 +40,9 @@ class PortReservationTest {
     /** Each class loader stands for a process that starts its search at the same port, as equal PIDs in containers do. */
     @Test
     void processesThatSearchFromTheSamePortGetDifferentOnes() throws Exception {
-        final URL[] classPath = {locationOf(PortFinder.class), locationOf(CloseHelper.class)};
+        final URL[] classPath = {
+            locationOf(PortFinder.class), locationOf(PortPlaceholder.class), locationOf(CloseHelper.class)
+        };
         try (URLClassLoader one = new URLClassLoader(classPath, null);
                 URLClassLoader other = new URLClassLoader(classPath, null)) {
             final Set<Integer> ports = new HashSet<>();
