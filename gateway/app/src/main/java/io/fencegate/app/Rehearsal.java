@@ -7,6 +7,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
+import io.fencegate.transport.net.HostAddresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -56,8 +57,14 @@ final class Rehearsal {
         new Preloader().run();
         Fencegate.run(SILENT, "--help");
         Fencegate.run(SILENT, "leases", "--print-config", "--dir=" + directory);
-        for (final Class<?> type :
-                List.of(Fencegate.class, FencegateClient.class, WireLimits.class, Grant.class, Aeron.class)) {
+        for (final Class<?> type : List.of(
+                Fencegate.class,
+                Terminal.class,
+                FencegateClient.class,
+                WireLimits.class,
+                HostAddresses.class,
+                Grant.class,
+                Aeron.class)) {
             loadFromJarOf(type, ".*");
         }
         loadFromJarOf(AeronCluster.class, "io/aeron/cluster/(client/|codecs/(Session|Admin|Challenge|NewLeaderEv)).*");
