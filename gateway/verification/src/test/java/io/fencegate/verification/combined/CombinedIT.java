@@ -25,8 +25,9 @@ class CombinedIT {
         final String obstacle = Network.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
+        // The steps of this seed include a full disk, a restore, rollbacks and a rebuild.
         final ChaosRun run = TestForm.IS_FULL
-                ? ChaosRun.of("chaos", "combined", "--seed", "1", "--minutes", "1")
+                ? ChaosRun.of("chaos", "combined", "--seed", "32", "--minutes", "1")
                 : ChaosRun.of("chaos", "combined", "--seed", "1");
 
         assertEquals(0, run.exitCode(), run::toString);
