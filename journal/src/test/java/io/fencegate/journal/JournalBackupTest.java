@@ -28,6 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups of a journal that is being written, and restores from whole and broken ones. */
+@Tag("system")
 class JournalBackupTest {
     private static final String FIRST_SEGMENT = "journal/gen-000000000001/seg-000001/20000101F.cq4";
     private static final Consumer<String> QUIET = step -> {};

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Neither appending nor reading makes garbage. */
+@Tag("system")
 @Timeout(600)
 @Tag("jdk")
 class JournalGarbageTest {

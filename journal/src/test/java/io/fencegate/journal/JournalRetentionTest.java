@@ -26,10 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Retention removes what is old, and nothing that anybody needs; who reads meanwhile is told the truth. */
+@Tag("system")
 class JournalRetentionTest {
     private static final byte[] LARGE = new byte[60_000];
     private static final long TOKEN = 12;

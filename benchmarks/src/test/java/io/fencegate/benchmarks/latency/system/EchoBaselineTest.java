@@ -14,11 +14,13 @@ import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Over either transport, baseline and gateway are asked the same, answer everything, and have appended all of it. */
+@Tag("system")
 class EchoBaselineTest {
     private static final int MESSAGES = 200;
     private static final int LENGTH = 64;

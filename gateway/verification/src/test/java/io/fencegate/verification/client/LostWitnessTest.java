@@ -38,10 +38,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A holder of the thread-safe API, while a gateway with a token ceiling crashes with and without its witness. */
+@Tag("system")
 class LostWitnessTest {
     private static final SealKey.Source KEYS = SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f"));
     private static final int HEADROOM = 100_000;

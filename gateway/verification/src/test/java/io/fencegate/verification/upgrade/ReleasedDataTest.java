@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A directory that the first release wrote, as {@code released/record} describes, opens whole. */
+@Tag("system")
 @ExtendWith(SharedClassData.class)
 class ReleasedDataTest {
     @TempDir
