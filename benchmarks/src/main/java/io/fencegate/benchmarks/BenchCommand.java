@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code bench}: runs the benchmarks that were chosen, one after the other, and prints the table. */
+/** {@code bench}: runs the chosen benchmarks of the catalog, and prints the report. */
 @Command(
         name = "bench",
         description = {
@@ -36,7 +36,6 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 measured, whether the goals were met or not; 2 invalid usage;"
                     + " 4 a measurement failed or a response was wrong; 130 stopped by Ctrl-C."
         })
-/** {@code bench}: runs the chosen benchmarks of the catalog, and prints the report. */
 final class BenchCommand implements Callable<Integer> {
     private static final DateTimeFormatter FOLDER_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm");
     private static final int DISK_SECONDS_MAX = 86_400;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code bench peers}: what others pay for a fenced write, and for a lock, beside ours. */
+/** {@code bench peers}: compares fenced writes and locks with other systems. */
 @Command(
         name = "peers",
         description = {
@@ -42,7 +42,6 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 measured or skipped; 2 invalid usage;"
                     + " 4 a peer failed or a response was wrong; 130 stopped by Ctrl-C."
         })
-/** {@code bench peers}: compares fenced writes and locks with other systems. */
 final class PeersCommand implements Callable<Integer> {
     private static final double SECONDS_MIN = 0.01;
     private static final double SECONDS_MAX = 600;
