@@ -41,33 +41,26 @@
                         <id>generate-flyweights</id>
                         <phase>generate-sources</phase>
                         <goals>
-                            <goal>java</goal>
+                            <goal>exec</goal>
                         </goals>
                     </execution>
                 </executions>
                 <configuration>
-                    <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-                    <includeProjectDependencies>false</includeProjectDependencies>
+                    <!-- In a JVM of its own: SBE reads system properties, which other plugins of a parallel build replace. -->
+                    <executable>${java.home}/bin/java</executable>
                     <includePluginDependencies>true</includePluginDependencies>
                     <arguments>
+                        <argument>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argument>
+                        <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
+                        <argument>-Dsbe.validation.warnings.fatal=true</argument>
+                        <argument>-Dsbe.generate.access.order.checks=false</argument>
+                        <argument>-classpath</argument>
+                        <classpath/>
+                        <argument>uk.co.real_logic.sbe.SbeTool</argument>
                         <argument>${project.basedir}/src/main/sbe/fencegate-wire.xml</argument>
                         <argument>${project.basedir}/src/main/sbe/fencegate-journal.xml</argument>
                         <argument>${project.basedir}/src/main/sbe/fencegate-snapshot.xml</argument>
                     </arguments>
-                    <systemProperties>
-                        <systemProperty>
-                            <key>sbe.output.dir</key>
-                            <value>${project.build.directory}/generated-sources/sbe</value>
-                        </systemProperty>
-                        <systemProperty>
-                            <key>sbe.validation.warnings.fatal</key>
-                            <value>true</value>
-                        </systemProperty>
-                        <systemProperty>
-                            <key>sbe.generate.access.order.checks</key>
-                            <value>false</value>
-                        </systemProperty>
-                    </systemProperties>
                     <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
                 </configuration>
                 <dependencies>
