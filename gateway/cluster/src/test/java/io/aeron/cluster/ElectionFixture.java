@@ -104,7 +104,7 @@ public final class ElectionFixture implements AutoCloseable {
         context.electionStateCounter().set(state.code());
     }
 
-    /** Tells the member that the others have the same log, and runs the election until it waits to nominate itself. */
+    /** Reports equal logs for the other members, and runs the election until this one waits to nominate itself. */
     public void completeCanvass() {
         for (int member = 1; member < MEMBERS; member++) {
             election.onCanvassPosition(0, 0, 0, member, ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);

@@ -111,7 +111,7 @@ final class DamageChecker {
             final long position = journal.recovered().position();
             check(
                     RecordDigests.of(copy, journal.generation()).isBeginningOf(digests),
-                    "after a start a reader tells altered records");
+                    "after a start a reader gets altered records");
             check(started.isWhatIsLeftOf(recovered, position), "a start recalls what never was");
             if (position == digests.size()) {
                 return isIntact ? Outcome.HARMLESS : Outcome.AUDITED;
@@ -138,7 +138,7 @@ final class DamageChecker {
     private boolean audit(final Path copy) {
         try {
             final boolean isIntact = JournalVerifier.verify(copy).isIntact();
-            check(RecordDigests.of(copy, Long.MAX_VALUE).isBeginningOf(digests), "a reader tells altered records");
+            check(RecordDigests.of(copy, Long.MAX_VALUE).isBeginningOf(digests), "a reader gets altered records");
             return isIntact;
         } catch (final JournalForeignException foreign) {
             return false;

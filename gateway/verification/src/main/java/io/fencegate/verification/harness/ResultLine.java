@@ -26,7 +26,7 @@ public final class ResultLine {
         return this;
     }
 
-    /** Returns the line without a line feed. */
+    /** Returns the text, without a final newline. */
     public String line(final boolean json) {
         return json ? object.toString() : text.toString();
     }

@@ -12,13 +12,13 @@ import java.util.function.BiFunction;
  * A request is the name of a {@link SimulationMode}, a space and a question.
  */
 public final class Probe implements BiFunction<Long, String, List<String>> {
-    /** Tells property and sentence of what breaks first; nothing if all properties hold. */
+    /** Returns the property and the message of the first violation, or nothing if all properties hold. */
     static final String CHECK = "check";
 
-    /** Tells property, sentence, length of the whole list, length of the shrunk one, and what that breaks. */
+    /** Returns the property, the message, the lengths of the full and the shrunk plan, and what that violates. */
     static final String SHRINK = "shrink";
 
-    /** Tells what people are told. */
+    /** Returns the failure report that users see. */
     static final String REPORT = "report";
 
     private static final int SHRINK_RUNS_MAX = 40;

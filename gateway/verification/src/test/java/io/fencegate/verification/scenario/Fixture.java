@@ -15,7 +15,7 @@ public interface Fixture extends AutoCloseable {
      * An actor asks, and waits for the answer.
      *
      * @param call what it asks
-     * @return what it is told; {@link Response#UNANSWERED} if whom it asks cannot be reached
+     * @return the response; {@link Response#UNANSWERED} if the server cannot be reached
      */
     Response call(Call call);
 

@@ -131,7 +131,7 @@ final class Recorder {
             case GATEWAY_STOPS -> fault(GATEWAY, Fault.KILLED);
             case SEQUENCER_STOPS, LEADER_CHANGES -> fault(SEQUENCER, Fault.KILLED);
             default -> {
-                // What the sequencer lost, the fixture tells; the rest is no fault.
+                // The fixture reports what the sequencer lost; the other cases are no faults.
             }
         }
     }
