@@ -58,8 +58,11 @@ public final class EmbeddedSequencer {
 
     /** Stops the running nodes, and keeps their logs. */
     public void stop() {
-        CloseHelper.closeAll(running);
-        running.clear();
+        try {
+            CloseHelper.closeAll(running);
+        } finally {
+            running.clear();
+        }
     }
 
     private Optional<SequencerNode> leader() {

@@ -50,8 +50,11 @@ public final class ReplicatedGateway implements EmbeddedGateway {
 
     @Override
     public void stop() {
-        CloseHelper.closeAll(running);
-        running.clear();
+        try {
+            CloseHelper.closeAll(running);
+        } finally {
+            running.clear();
+        }
     }
 
     @Override

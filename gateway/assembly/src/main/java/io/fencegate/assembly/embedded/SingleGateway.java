@@ -42,8 +42,11 @@ public final class SingleGateway implements EmbeddedGateway {
 
     @Override
     public void stop() {
-        CloseHelper.close(gateway);
-        gateway = null;
+        try {
+            CloseHelper.close(gateway);
+        } finally {
+            gateway = null;
+        }
     }
 
     @Override
