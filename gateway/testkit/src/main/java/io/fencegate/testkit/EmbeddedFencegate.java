@@ -166,7 +166,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** Stops the gateway, or all its members, and keeps the journal. */
     public synchronized void stopGateway() {
-        servers.gateway().stop();
+        deferInterrupt(servers.gateway()::stop);
     }
 
     /**
@@ -176,13 +176,13 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void stopGatewayLeader() {
         checkOpen();
-        servers.gateway().stopLeader();
+        deferInterrupt(servers.gateway()::stopLeader);
     }
 
     /** Starts the gateway, or those of its members that are stopped, and waits until it is ready. */
     public synchronized void startGateway() {
         checkOpen();
-        servers.gateway().start();
+        deferInterrupt(servers.gateway()::start);
     }
 
     /**
@@ -193,24 +193,24 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void restartGateway(final long floor) {
         checkOpen();
-        servers.gateway().restart(new Floor(floor));
+        deferInterrupt(() -> servers.gateway().restart(new Floor(floor)));
     }
 
     /** Stops all sequencer nodes and keeps their logs. */
     public synchronized void stopSequencer() {
-        servers.sequencer().stop();
+        deferInterrupt(servers.sequencer()::stop);
     }
 
     /** Stops the sequencer's leader. The other nodes elect a new one if they are a majority. */
     public synchronized void stopSequencerLeader() {
         checkOpen();
-        servers.sequencer().stopLeader();
+        deferInterrupt(servers.sequencer()::stopLeader);
     }
 
     /** Stops any running sequencer nodes, starts all of them, and waits for a leader. */
     public synchronized void restartSequencer() {
         checkOpen();
-        servers.sequencer().restart();
+        deferInterrupt(servers.sequencer()::restart);
     }
 
     /**
@@ -224,11 +224,19 @@ public final class EmbeddedFencegate implements AutoCloseable {
             return;
         }
         isClosed = true;
-        final boolean wasInterrupted = Thread.interrupted();
         try {
-            CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), servers);
+            deferInterrupt(() -> CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), servers));
         } finally {
             IoUtil.delete(directory.toFile(), true);
+        }
+    }
+
+    /** Clears the interrupt status during the action. It would close any file that a server syncs on this thread. */
+    private static void deferInterrupt(final Runnable action) {
+        final boolean wasInterrupted = Thread.interrupted();
+        try {
+            action.run();
+        } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -9,10 +9,12 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
 import io.fencegate.testsupport.Jvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +39,24 @@ class EmbeddedFencegateTest {
         }
         assertFalse(Files.exists(directory));
         assertThrows(IllegalStateException.class, starting.get()::connect);
+    }
+
+    @Test
+    @Tag("system")
+    void anInterruptedThreadRestartsTheServers() throws Exception {
+        try (EmbeddedFencegate kit = EmbeddedFencegate.start();
+                FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=60s");
+                HeldLock held = gate.lock("orders", Duration.ofHours(1)).acquire()) {
+            held.write(new byte[1]);
+
+            Thread.currentThread().interrupt();
+            kit.stopGateway();
+            kit.startGateway();
+            kit.restartSequencer();
+
+            assertTrue(Thread.interrupted());
+            assertEquals(2, held.write(new byte[1]).sequence());
+        }
     }
 
     @Test
