@@ -10,6 +10,7 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.testsupport.Jvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,6 +57,14 @@ class EmbeddedFencegateTest {
 
             assertTrue(Thread.interrupted());
             assertEquals(2, held.write(new byte[1]).sequence());
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void aGatewayForExternalTokensHasNoSequencerToRestart() {
+        try (EmbeddedFencegate kit = EmbeddedFencegate.startExternal(Issuer.Kind.ETCD)) {
+            assertThrows(IllegalStateException.class, kit::restartSequencer);
         }
     }
 

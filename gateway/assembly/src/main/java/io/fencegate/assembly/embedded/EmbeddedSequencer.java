@@ -23,6 +23,9 @@ public final class EmbeddedSequencer {
 
     /** Starts all nodes, and does not wait for the election. None may be running. */
     public void launch() {
+        if (configs.isEmpty()) {
+            throw new IllegalStateException("A gateway for external tokens has no sequencer.");
+        }
         final SequencerCluster cluster = SequencerCluster.launch(
                 configs, (node, reason, details, cause) -> failures.onFailure("sequencer failed: " + details, cause));
         running.addAll(cluster.nodes());
