@@ -23,20 +23,20 @@ class AccessServiceTest {
     private static final long BOB = 3;
     private static final long TOKEN_1 = Token.of(0, 1);
 
-    private final ServiceRig rig = new ServiceRig().start();
+    private final ServiceFixture fixture = new ServiceFixture().start();
     private long timestamp = 1000;
 
     @Test
     void whatTheLeaderSaysInTheLogMakesTheFirstOperatorAndNothingElseDoes() {
-        rig.term(0, timestamp);
-        rig.open(5, 1000);
-        rig.acquire(5, next(), 9, 1, 0);
+        fixture.term(0, timestamp);
+        fixture.open(5, 1000);
+        fixture.acquire(5, next(), 9, 1, 0);
         open(1, "alice", "");
-        rig.acquire(1, next(), ALICE, 1, 0);
+        fixture.acquire(1, next(), ALICE, 1, 0);
         open(2, "alice", "root");
         open(3, "root", "mallory");
-        rig.describeAccess(3, next(), ROOT, 1, 0);
-        rig.acquire(1, next(), ALICE, 2, 0);
+        fixture.describeAccess(3, next(), ROOT, 1, 0);
+        fixture.acquire(1, next(), ALICE, 2, 0);
 
         assertEquals(
                 List.of(
@@ -44,99 +44,101 @@ class AccessServiceTest {
                         "1: Denied holder=9 token=1 remaining=998",
                         "3: Access client=1 request=1 revision=1 rules=1 from=0 more=0 15/root/",
                         "1: NOT_ALLOWED client=2 token=0 holder=0 end=UNKNOWN"),
-                rig.said);
-        assertEquals(1, rig.counters.refusals(LeaseVerdict.NOT_ALLOWED));
-        assertEquals(4, rig.counters.sessions());
-        assertEquals(4, rig.counters.sessionsOpened());
-        rig.close(1, next());
-        assertEquals(3, rig.counters.sessions());
+                fixture.said);
+        assertEquals(1, fixture.counters.refusals(LeaseVerdict.NOT_ALLOWED));
+        assertEquals(4, fixture.counters.sessions());
+        assertEquals(4, fixture.counters.sessionsOpened());
+        fixture.close(1, next());
+        assertEquals(3, fixture.counters.sessions());
     }
 
     @Test
     void nobodySpeaksForAnothersClientNorHearsWhatIsMeantForIt() {
-        rig.term(0, timestamp);
+        fixture.term(0, timestamp);
         open(1, "alice", "");
         open(2, "bob", "");
-        rig.acquire(1, next(), ALICE, 1, 0);
+        fixture.acquire(1, next(), ALICE, 1, 0);
         open(3, "carol", "");
-        rig.acquire(3, next(), 30, 1, 5000);
-        rig.takeSaid();
+        fixture.acquire(3, next(), 30, 1, 5000);
+        fixture.takeSaid();
 
-        rig.release(2, next(), ALICE, 2, TOKEN_1);
-        rig.describe(2, next(), ALICE, 3);
-        rig.list(2, next(), ALICE, 4, "");
-        rig.acquire(2, next(), 30, 1, 5000);
-        rig.changeAccess(2, next(), change(ALICE, 5, 0, true, "bob", "", Right.ALL));
-        rig.describeAccess(2, next(), ALICE, 6, 0);
-        rig.message(2, next(), rig.commands().unwatch(ALICE, 7, 1));
+        fixture.release(2, next(), ALICE, 2, TOKEN_1);
+        fixture.describe(2, next(), ALICE, 3);
+        fixture.list(2, next(), ALICE, 4, "");
+        fixture.acquire(2, next(), 30, 1, 5000);
+        fixture.changeAccess(2, next(), change(ALICE, 5, 0, true, "bob", "", Right.ALL));
+        fixture.describeAccess(2, next(), ALICE, 6, 0);
+        fixture.message(2, next(), fixture.commands().unwatch(ALICE, 7, 1));
 
-        assertEquals(7, rig.counters.refusals(LeaseVerdict.NOT_ALLOWED));
-        rig.takeSaid().forEach(said -> assertTrue(said.startsWith("2: NOT_ALLOWED client="), said));
-        rig.release(1, next(), ALICE, 2, TOKEN_1);
-        assertEquals(List.of("1: Released", "3: Granted client=30 request=1 token=2 remaining=1000"), rig.takeSaid());
+        assertEquals(7, fixture.counters.refusals(LeaseVerdict.NOT_ALLOWED));
+        fixture.takeSaid().forEach(said -> assertTrue(said.startsWith("2: NOT_ALLOWED client="), said));
+        fixture.release(1, next(), ALICE, 2, TOKEN_1);
+        assertEquals(
+                List.of("1: Released", "3: Granted client=30 request=1 token=2 remaining=1000"), fixture.takeSaid());
     }
 
     @Test
     void operatorsChangeRulesAndSeeThemInPages() {
-        rig.term(0, timestamp);
+        fixture.term(0, timestamp);
         open(1, "root", "root");
         final int rules = 2 * AccessPublisher.RULES_PER_PAGE_MAX;
         for (int i = 1; i < rules; i++) {
-            rig.changeAccess(1, next(), change(ROOT, i, i, true, "alice", "p" + (char) ('a' + i), 1));
+            fixture.changeAccess(1, next(), change(ROOT, i, i, true, "alice", "p" + (char) ('a' + i), 1));
         }
-        assertEquals("1: Access client=1 request=1 revision=2 rules=2 from=0 more=0 1/alice/pb", rig.said.get(0));
-        rig.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "pb", 1));
-        rig.changeAccess(1, next(), change(ROOT, 90, rules, true, "al:ice", "", 1));
-        rig.changeAccess(1, next(), change(ROOT, 91, rules, false, "alice", "pb", 1));
-        rig.takeSaid();
+        assertEquals("1: Access client=1 request=1 revision=2 rules=2 from=0 more=0 1/alice/pb", fixture.said.get(0));
+        fixture.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "pb", 1));
+        fixture.changeAccess(1, next(), change(ROOT, 90, rules, true, "al:ice", "", 1));
+        fixture.changeAccess(1, next(), change(ROOT, 91, rules, false, "alice", "pb", 1));
+        fixture.takeSaid();
 
-        rig.describeAccess(1, next(), ROOT, 92, 0);
-        rig.describeAccess(1, next(), ROOT, 93, AccessPublisher.RULES_PER_PAGE_MAX);
-        rig.describeAccess(1, next(), ROOT, 94, Integer.MAX_VALUE);
-        rig.describeAccess(1, next(), ROOT, 95, -1);
+        fixture.describeAccess(1, next(), ROOT, 92, 0);
+        fixture.describeAccess(1, next(), ROOT, 93, AccessPublisher.RULES_PER_PAGE_MAX);
+        fixture.describeAccess(1, next(), ROOT, 94, Integer.MAX_VALUE);
+        fixture.describeAccess(1, next(), ROOT, 95, -1);
 
-        final List<String> said = rig.takeSaid();
+        final List<String> said = fixture.takeSaid();
         assertTrue(said.get(0).contains("rules=" + (rules - 1) + " from=0 more=1 1/alice/pc 1/alice/pd"), said.get(0));
         assertTrue(said.get(1).endsWith("15/root/") && said.get(1).contains(" more=0 "), said.get(1));
         assertTrue(said.get(2).endsWith("from=" + (rules - 1) + " more=0"), said.get(2));
         assertTrue(said.get(3).contains(" from=0 more=1 "), said.get(3));
-        assertEquals(1, rig.counters.refusals(LeaseVerdict.ACCESS_CHANGED));
-        assertEquals(1, rig.counters.refusals(LeaseVerdict.BAD_RULE));
+        assertEquals(1, fixture.counters.refusals(LeaseVerdict.ACCESS_CHANGED));
+        assertEquals(1, fixture.counters.refusals(LeaseVerdict.BAD_RULE));
     }
 
     @Test
     void rulesOfTheLongestNamesFillAPageAndTheTableIsBounded() {
-        rig.term(0, timestamp);
+        fixture.term(0, timestamp);
         open(1, "root", "root");
         final String principal = "p".repeat(Principal.NAME_LENGTH_MAX);
         for (int i = 1; i < AccessTable.RULES_MAX; i++) {
             final String prefix = String.format("%0128d", i);
-            rig.changeAccess(1, next(), change(ROOT, i, i, true, principal, prefix, 1));
+            fixture.changeAccess(1, next(), change(ROOT, i, i, true, principal, prefix, 1));
         }
-        rig.takeSaid();
-        rig.changeAccess(1, next(), change(ROOT, 5000, AccessTable.RULES_MAX, true, "bob", "", 1));
-        rig.describeAccess(1, next(), ROOT, 5001, 0);
+        fixture.takeSaid();
+        fixture.changeAccess(1, next(), change(ROOT, 5000, AccessTable.RULES_MAX, true, "bob", "", 1));
+        fixture.describeAccess(1, next(), ROOT, 5001, 0);
 
-        assertEquals(1, rig.counters.refusals(LeaseVerdict.TOO_MANY_RULES));
-        assertEquals(AccessPublisher.RULES_PER_PAGE_MAX, rig.takeSaid().get(1).split("1/" + principal, -1).length - 1);
-        assertEquals(0, rig.counters.egressFailures());
+        assertEquals(1, fixture.counters.refusals(LeaseVerdict.TOO_MANY_RULES));
+        assertEquals(
+                AccessPublisher.RULES_PER_PAGE_MAX, fixture.takeSaid().get(1).split("1/" + principal, -1).length - 1);
+        assertEquals(0, fixture.counters.egressFailures());
     }
 
     @Test
     void whoMayNotWatchAnyMoreHearsNothingMore() {
-        rig.term(0, timestamp);
+        fixture.term(0, timestamp);
         open(1, "root", "root");
         open(2, "alice", "root");
-        rig.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "or", 4));
-        rig.watch(2, next(), ALICE, 1, "or");
-        rig.acquire(1, next(), ROOT, 2, 0);
-        rig.watch(1, next(), ROOT, 3, "");
-        rig.list(2, next(), ALICE, 2, "o");
-        rig.list(2, next(), ALICE, 3, "ord");
-        rig.takeSaid();
+        fixture.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "or", 4));
+        fixture.watch(2, next(), ALICE, 1, "or");
+        fixture.acquire(1, next(), ROOT, 2, 0);
+        fixture.watch(1, next(), ROOT, 3, "");
+        fixture.list(2, next(), ALICE, 2, "o");
+        fixture.list(2, next(), ALICE, 3, "ord");
+        fixture.takeSaid();
 
-        rig.changeAccess(1, next(), change(ROOT, 4, 2, false, "alice", "or", 4));
-        rig.release(1, next(), ROOT, 5, TOKEN_1);
+        fixture.changeAccess(1, next(), change(ROOT, 4, 2, false, "alice", "or", 4));
+        fixture.release(1, next(), ROOT, 5, TOKEN_1);
 
         assertEquals(
                 List.of(
@@ -144,31 +146,31 @@ class AccessServiceTest {
                         "1: Released",
                         "2: Dropped watch=1 revision=0",
                         "1: Dropped watch=3 revision=0"),
-                rig.takeSaid());
-        rig.watch(2, next(), ALICE, 1, "or");
-        rig.watch(1, next(), ROOT, 3, "");
-        rig.acquire(1, next(), ROOT, 6, 0);
-        final List<String> said = rig.takeSaid();
+                fixture.takeSaid());
+        fixture.watch(2, next(), ALICE, 1, "or");
+        fixture.watch(1, next(), ROOT, 3, "");
+        fixture.acquire(1, next(), ROOT, 6, 0);
+        final List<String> said = fixture.takeSaid();
         assertEquals("2: NOT_ALLOWED client=2 token=0 holder=0 end=UNKNOWN", said.get(0));
         assertTrue(said.stream().skip(1).allMatch(line -> line.startsWith("1: ")), said::toString);
-        rig.service.doBackgroundWork(0);
-        assertEquals(1, rig.counters.watches());
+        fixture.service.doBackgroundWork(0);
+        assertEquals(1, fixture.counters.watches());
     }
 
     @Test
     void aSnapshotKeepsWhoMayDoWhatAndWhoseAClientIs() {
-        rig.term(0, timestamp);
+        fixture.term(0, timestamp);
         open(1, "root", "root");
         open(2, "alice", "root");
-        rig.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "", 5));
-        rig.acquire(2, next(), ALICE, 1, 0);
-        rig.watch(2, next(), ALICE, 2, "");
+        fixture.changeAccess(1, next(), change(ROOT, 1, 1, true, "alice", "", 5));
+        fixture.acquire(2, next(), ALICE, 1, 0);
+        fixture.watch(2, next(), ALICE, 2, "");
 
-        final ServiceRig copy = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
+        final ServiceFixture copy = new ServiceFixture().startFrom(fixture.snapshot(), fixture.logPosition());
 
-        assertEquals(rig.snapshot().size(), copy.snapshot().size());
-        for (int i = 0; i < rig.snapshot().size(); i++) {
-            assertArrayEquals(rig.snapshot().get(i), copy.snapshot().get(i));
+        assertEquals(fixture.snapshot().size(), copy.snapshot().size());
+        for (int i = 0; i < fixture.snapshot().size(); i++) {
+            assertArrayEquals(fixture.snapshot().get(i), copy.snapshot().get(i));
         }
         copy.knows(1, principal("root", "root"));
         copy.knows(2, principal("alice", "root"));
@@ -194,7 +196,7 @@ class AccessServiceTest {
     }
 
     private void open(final long sessionId, final String name, final String operator) {
-        rig.open(sessionId, next(), principal(name, operator));
+        fixture.open(sessionId, next(), principal(name, operator));
     }
 
     private static byte[] principal(final String name, final String operator) {

@@ -26,7 +26,7 @@ class BadCommandTest {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
     private final WireCommands commands = new WireCommands(buffer, 0);
-    private final ServiceRig rig = annHolds();
+    private final ServiceFixture fixture = annHolds();
     private long request = 10;
 
     @ParameterizedTest
@@ -63,10 +63,10 @@ class BadCommandTest {
         refused(LeaseVerdict.LEASE_LOST, commands.release(BOB, ++request, TOKEN_1, "orders"));
         refused(LeaseVerdict.LEASE_LOST, commands.renew(ANN, ++request, Token.of(0, 2), 1000, "orders"));
         refused(LeaseVerdict.LEASE_LOST, commands.release(ANN, ++request, TOKEN_1, "invoices"));
-        rig.takeSaid();
+        fixture.takeSaid();
 
-        rig.describe(1, 1000, ANN, ++request);
-        assertTrue(rig.takeSaid().get(0).contains("holder=7 token=1 "), "Ann's lease is what it was");
+        fixture.describe(1, 1000, ANN, ++request);
+        assertTrue(fixture.takeSaid().get(0).contains("holder=7 token=1 "), "Ann's lease is what it was");
     }
 
     @Test
@@ -83,42 +83,42 @@ class BadCommandTest {
 
     @Test
     void moreThanTheLimits() {
-        for (int i = 1; i < ServiceRig.LIMITS.leases(); i++) {
+        for (int i = 1; i < ServiceFixture.LIMITS.leases(); i++) {
             send(commands.acquire(ANN, ++request, 1000, 0, "lease/" + i));
         }
         refused(LeaseVerdict.TOO_MANY_LEASES, commands.acquire(ANN, ++request, 1000, 0, "one-more"));
-        for (int i = 0; i < ServiceRig.LIMITS.waitersPerResource(); i++) {
+        for (int i = 0; i < ServiceFixture.LIMITS.waitersPerResource(); i++) {
             send(commands.acquire(BOB, ++request, 1000, 1000, "orders"));
         }
         refused(LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE, commands.acquire(BOB, ++request, 1000, 1000, "orders"));
-        for (int i = ServiceRig.LIMITS.waitersPerResource(); i < ServiceRig.LIMITS.waiters(); i++) {
+        for (int i = ServiceFixture.LIMITS.waitersPerResource(); i < ServiceFixture.LIMITS.waiters(); i++) {
             send(commands.acquire(BOB, ++request, 1000, 1000, "lease/" + i));
         }
         refused(LeaseVerdict.TOO_MANY_WAITERS, commands.acquire(BOB, ++request, 1000, 1000, "lease/1"));
-        for (int i = 2; i < ServiceRig.LIMITS.clients(); i++) {
+        for (int i = 2; i < ServiceFixture.LIMITS.clients(); i++) {
             send(commands.release(1000 + i, ++request, TOKEN_1, "orders"));
         }
         refused(LeaseVerdict.TOO_MANY_CLIENTS, commands.acquire(9, ++request, 1000, 1000, "orders"));
-        for (int i = 0; i < ServiceRig.LIMITS.watchesPerSession(); i++) {
+        for (int i = 0; i < ServiceFixture.LIMITS.watchesPerSession(); i++) {
             send(commands.watch(ANN, ++request, "w"));
         }
         refused(LeaseVerdict.TOO_MANY_WATCHES, commands.watch(ANN, ++request, "w"));
     }
 
     private void refused(final LeaseVerdict verdict, final int length) {
-        final long before = rig.counters.refusals(verdict);
+        final long before = fixture.counters.refusals(verdict);
         final List<String> said = send(length);
         assertEquals(1, said.size(), said::toString);
         assertTrue(said.get(0).startsWith("1: " + verdict + " client="), said::toString);
-        assertEquals(before + 1, rig.counters.refusals(verdict));
+        assertEquals(before + 1, fixture.counters.refusals(verdict));
     }
 
     private List<String> send(final int length) {
         final byte[] bytes = new byte[length];
         buffer.getBytes(0, bytes);
-        rig.takeSaid();
-        rig.bytes(1, 1000, bytes);
-        return rig.takeSaid();
+        fixture.takeSaid();
+        fixture.bytes(1, 1000, bytes);
+        return fixture.takeSaid();
     }
 
     /** Puts a name at the end of a command that has an empty one there. */
@@ -128,12 +128,12 @@ class BadCommandTest {
         return length + name.length;
     }
 
-    private static ServiceRig annHolds() {
-        final ServiceRig rig = new ServiceRig();
-        rig.start();
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.acquire(1, 1000, ANN, 1, 0);
-        return rig;
+    private static ServiceFixture annHolds() {
+        final ServiceFixture fixture = new ServiceFixture();
+        fixture.start();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.acquire(1, 1000, ANN, 1, 0);
+        return fixture;
     }
 }

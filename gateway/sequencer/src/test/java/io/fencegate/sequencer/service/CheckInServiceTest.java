@@ -41,7 +41,7 @@ class CheckInServiceTest {
     private static final JournalEntry JOURNAL = new JournalEntry(new Partition(1, 2), 5, 0, 8, "gw");
     private static final CheckIn FIRST = report(REPORT, JOURNAL, 0, 1, 0);
 
-    private ServiceRig rig = new ServiceRig().start();
+    private ServiceFixture fixture = new ServiceFixture().start();
 
     @Test
     void belowItsFeatureLevelItIsRefusedAsByAnOlderNodeAndSnapshotsKeepTheirRecords() {
@@ -49,15 +49,15 @@ class CheckInServiceTest {
         send(1, change(RegistryAction.CREATE, JOURNAL));
         send(1, change(RegistryAction.FORGET, JOURNAL));
         send(1, change(RegistryAction.CREATE, JOURNAL));
-        final int records = rig.snapshot().size();
+        final int records = fixture.snapshot().size();
 
         assertEquals("MALFORMED", outcome(1, encode(FIRST, 0)));
-        assertEquals(0, rig.counters.refusals(LeaseVerdict.MALFORMED));
+        assertEquals(0, fixture.counters.refusals(LeaseVerdict.MALFORMED));
 
-        rig.fire(LEVEL_TIMER, 1000);
-        assertEquals(records, rig.snapshot().size());
+        fixture.fire(LEVEL_TIMER, 1000);
+        assertEquals(records, fixture.snapshot().size());
         assertEquals("CHANGED", outcome(1, encode(FIRST, 0)));
-        assertEquals(records + 1, rig.snapshot().size());
+        assertEquals(records + 1, fixture.snapshot().size());
     }
 
     @Test
@@ -67,14 +67,14 @@ class CheckInServiceTest {
                 "2: UNCHANGED 0/0=0@ token=1 now=1000 highest=0 forgotten=0",
                 send(2, encode(CheckIn.look(JOURNAL), 0)));
 
-        rig.bytes(1, 90_000, encode(FIRST, 0));
-        rig.service.doBackgroundWork(0);
+        fixture.bytes(1, 90_000, encode(FIRST, 0));
+        fixture.service.doBackgroundWork(0);
 
         assertEquals(
                 List.of("1: CHANGED 1/2=5@gw token=1 now=90000 highest=13 forgotten=0 2:[1, -1, 11, 12, 90000]"),
-                rig.takeSaid());
-        assertEquals(0, rig.counters.clients());
-        assertEquals(0, rig.timers.size());
+                fixture.takeSaid());
+        assertEquals(0, fixture.counters.clients());
+        assertEquals(0, fixture.timers.size());
     }
 
     @Test
@@ -85,12 +85,12 @@ class CheckInServiceTest {
         assertEquals("NOT_ALLOWED", outcome(2, encode(CheckIn.floor(JOURNAL, 9), 0)));
         assertEquals("UNCHANGED", outcome(2, encode(CheckIn.floor(JOURNAL, 0), 0)));
         assertEquals("CHANGED", outcome(1, encode(FIRST, 0)));
-        assertEquals(0, rig.counters.refusals(LeaseVerdict.NOT_ALLOWED));
+        assertEquals(0, fixture.counters.refusals(LeaseVerdict.NOT_ALLOWED));
     }
 
     @Test
     void withAKeyTheMacOfAnyLiveKeyIsNecessaryAndSufficient() {
-        rig = new ServiceRig(SealKey.Source.of(OTHER_KEY, KEY)).start();
+        fixture = new ServiceFixture(SealKey.Source.of(OTHER_KEY, KEY)).start();
         start(LEVEL_TIMER);
 
         assertEquals("BAD_SEAL", outcome(1, encode(FIRST, 0)));
@@ -98,14 +98,14 @@ class CheckInServiceTest {
         assertEquals("UNCHANGED", outcome(2, encode(CheckIn.look(JOURNAL), 0)));
 
         final long mac = Sealer.of(KEY).change(SealKey.Action.ADD, OTHER_KEY.fingerprint(), 1);
-        rig.changeKey(1, 1000, new ChangeKeyCommand(9, 1, SealKey.Action.ADD, OTHER_KEY.fingerprint(), 1, mac));
+        fixture.changeKey(1, 1000, new ChangeKeyCommand(9, 1, SealKey.Action.ADD, OTHER_KEY.fingerprint(), 1, mac));
         assertEquals("CHANGED", outcome(2, signed(FIRST, KEY)));
         assertEquals("CHANGED", outcome(2, signed(FIRST, OTHER_KEY)));
     }
 
     @Test
     void theMacCoversEveryField() {
-        rig = new ServiceRig(SealKey.Source.of(KEY)).start();
+        fixture = new ServiceFixture(SealKey.Source.of(KEY)).start();
         start(LEVEL_TIMER);
         final byte[] valid = signed(report(REPORT, JOURNAL, 0, 1, 1L << 20), KEY);
 
@@ -125,8 +125,8 @@ class CheckInServiceTest {
         assertEquals(1, token(encode(CheckIn.look(JOURNAL), 0)));
         assertEquals(1, token(encode(CheckIn.floor(JOURNAL, 0), 0)));
         assertEquals(2, token(encode(FIRST, 0)));
-        rig.acquire(1, 1000, 9, 1, 0);
-        assertEquals(List.of("1: Granted client=9 request=1 token=2 remaining=1000"), rig.takeSaid());
+        fixture.acquire(1, 1000, 9, 1, 0);
+        assertEquals(List.of("1: Granted client=9 request=1 token=2 remaining=1000"), fixture.takeSaid());
     }
 
     @ParameterizedTest(name = "key={0} term={1} serial={2}")
@@ -139,7 +139,7 @@ class CheckInServiceTest {
     })
     void aRaiseAppliesEvenIfTheReportIsRefused(
             final boolean hasKey, final long term, final long serial, final long termNext) {
-        rig = new ServiceRig(hasKey ? SealKey.Source.of(KEY) : SealKey.Source.of()).start();
+        fixture = new ServiceFixture(hasKey ? SealKey.Source.of(KEY) : SealKey.Source.of()).start();
         start(LEVEL_TIMER);
         final byte[] outdated = signed(report(REPORT, JOURNAL, 4, 5, term << Token.SERIAL_BITS | serial), KEY);
 
@@ -162,9 +162,9 @@ class CheckInServiceTest {
         start(LEVEL_TIMER - 1);
         for (final String step : steps.split(" ")) {
             switch (step) {
-                case "level" -> rig.fire(LEVEL_TIMER, 1000);
-                case "grant" -> rig.acquire(1, 1000, 9, 1, 0);
-                case "term" -> rig.term(1, 1000);
+                case "level" -> fixture.fire(LEVEL_TIMER, 1000);
+                case "grant" -> fixture.acquire(1, 1000, 9, 1, 0);
+                case "term" -> fixture.term(1, 1000);
                 case "register" -> send(1, change(RegistryAction.CREATE, JOURNAL));
                 default -> send(1, change(RegistryAction.FORGET, JOURNAL));
             }
@@ -180,7 +180,7 @@ class CheckInServiceTest {
     void aNodeThatRestartsFromSnapshotsStaysEqualToOneThatDoesNot() {
         start(LEVEL_TIMER);
         final SplittableRandom random = new SplittableRandom(61);
-        ServiceRig other = restarted(rig);
+        ServiceFixture other = restarted(fixture);
         for (int step = 0; step < 3000; step++) {
             final int count = 1 << random.nextInt(3);
             final JournalEntry journal = new JournalEntry(
@@ -207,29 +207,29 @@ class CheckInServiceTest {
             assertEquals(send(1, command), String.join("; ", other.takeSaid()), "step=" + step);
             if (step % 20 == 0) {
                 other = restarted(other);
-                assertArrayEquals(rig.snapshot().toArray(), other.snapshot().toArray(), "step=" + step);
+                assertArrayEquals(fixture.snapshot().toArray(), other.snapshot().toArray(), "step=" + step);
             }
         }
         assertTrue(send(1, encode(CheckIn.look(JOURNAL), 0)).contains("forgotten=1"));
     }
 
     private void start(final long levelTimer) {
-        rig.term(0, 1000);
-        rig.fire(levelTimer, 1000);
-        rig.open(1, 1000, principal("root"));
-        rig.open(2, 1000, principal("alice"));
+        fixture.term(0, 1000);
+        fixture.fire(levelTimer, 1000);
+        fixture.open(1, 1000, principal("root"));
+        fixture.open(2, 1000, principal("alice"));
     }
 
-    private static ServiceRig restarted(final ServiceRig node) {
-        final ServiceRig copy = new ServiceRig().startFrom(node.snapshot(), node.logPosition());
+    private static ServiceFixture restarted(final ServiceFixture node) {
+        final ServiceFixture copy = new ServiceFixture().startFrom(node.snapshot(), node.logPosition());
         copy.knows(1, principal("root"));
         return copy;
     }
 
     private String send(final long sessionId, final byte[] command) {
-        rig.takeSaid();
-        rig.bytes(sessionId, 1000, command);
-        return String.join("; ", rig.takeSaid());
+        fixture.takeSaid();
+        fixture.bytes(sessionId, 1000, command);
+        return String.join("; ", fixture.takeSaid());
     }
 
     private String outcome(final long sessionId, final byte[] command) {

@@ -23,45 +23,45 @@ class FeatureLevelTest {
 
     @Test
     void aLevelIsProposedOnlyWhenAllSupportItAndHoldsOnlyOnceLogged() {
-        final ServiceRig rig = queued();
-        assertFalse(rig.timers.containsKey(LEVEL_TIMER + 2));
+        final ServiceFixture fixture = queued();
+        assertFalse(fixture.timers.containsKey(LEVEL_TIMER + 2));
 
-        rig.counters.onFeatureLevelOfAll(2);
-        assertEquals(GONE, nextHolder(rig));
-        assertTrue(rig.timers.containsKey(LEVEL_TIMER + 2));
-        assertEquals(1, rig.counters.featureLevel());
+        fixture.counters.onFeatureLevelOfAll(2);
+        assertEquals(GONE, nextHolder(fixture));
+        assertTrue(fixture.timers.containsKey(LEVEL_TIMER + 2));
+        assertEquals(1, fixture.counters.featureLevel());
     }
 
     @Test
     void aWaiterWithoutASessionIsPassedOverAndKeepsItsPlace() {
-        final ServiceRig rig = queued();
-        rig.fire(LEVEL_TIMER + 2, 1000);
-        assertEquals(LIVE, nextHolder(rig));
+        final ServiceFixture fixture = queued();
+        fixture.fire(LEVEL_TIMER + 2, 1000);
+        assertEquals(LIVE, nextHolder(fixture));
 
-        rig.open(9, 1000);
-        rig.acquire(9, 1000, GONE, 1, 5000);
-        assertEquals(List.of("9: Queued client=2 place=1"), rig.takeSaid());
-        rig.release(LIVE, 1000, LIVE, 2, Token.of(0, 2));
+        fixture.open(9, 1000);
+        fixture.acquire(9, 1000, GONE, 1, 5000);
+        assertEquals(List.of("9: Queued client=2 place=1"), fixture.takeSaid());
+        fixture.release(LIVE, 1000, LIVE, 2, Token.of(0, 2));
         assertEquals(
                 "9: Granted client=2 request=1 token=3 remaining=1000",
-                rig.takeSaid().get(1));
+                fixture.takeSaid().get(1));
     }
 
     @Test
     void theFirstWaiterGetsTheLeaseIfNoneHasASession() {
-        final ServiceRig rig = queued();
-        rig.fire(LEVEL_TIMER + 2, 1000);
-        rig.close(LIVE, 1000);
-        rig.close(LAST, 1000);
+        final ServiceFixture fixture = queued();
+        fixture.fire(LEVEL_TIMER + 2, 1000);
+        fixture.close(LIVE, 1000);
+        fixture.close(LAST, 1000);
 
-        assertEquals(GONE, nextHolder(rig));
+        assertEquals(GONE, nextHolder(fixture));
     }
 
     @Test
     void aSnapshotKeepsTheLevel() {
-        final ServiceRig rig = queued();
-        rig.fire(LEVEL_TIMER + 2, 1000);
-        final ServiceRig restored = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
+        final ServiceFixture fixture = queued();
+        fixture.fire(LEVEL_TIMER + 2, 1000);
+        final ServiceFixture restored = new ServiceFixture().startFrom(fixture.snapshot(), fixture.logPosition());
         List.of(HOLDER, LIVE, LAST).forEach(restored::knows);
 
         assertEquals(LIVE, nextHolder(restored));
@@ -70,9 +70,10 @@ class FeatureLevelTest {
     @Test
     void aNodeStopsAtALevelThatItCannotApply() {
         final int newer = FeatureLevel.SUPPORTED + 1;
-        final ServiceRig rig = queued();
+        final ServiceFixture fixture = queued();
 
-        final String message = assertThrows(IncompatibleNodeException.class, () -> rig.fire(LEVEL_TIMER + newer, 1000))
+        final String message = assertThrows(
+                        IncompatibleNodeException.class, () -> fixture.fire(LEVEL_TIMER + newer, 1000))
                 .getMessage();
         assertTrue(message.contains("featureLevel=" + newer) && message.contains("upgrade this node"), message);
     }
@@ -86,21 +87,21 @@ class FeatureLevelTest {
     }
 
     /** Each client has the session of its own number; that of the first waiter is closed. */
-    private static ServiceRig queued() {
-        final ServiceRig rig = new ServiceRig().start();
-        rig.term(0, 1000);
+    private static ServiceFixture queued() {
+        final ServiceFixture fixture = new ServiceFixture().start();
+        fixture.term(0, 1000);
         for (long client = HOLDER; client <= LAST; client++) {
-            rig.open(client, 1000);
-            rig.acquire(client, 1000, client, 1, 5000);
+            fixture.open(client, 1000);
+            fixture.acquire(client, 1000, client, 1, 5000);
         }
-        rig.close(GONE, 1000);
-        return rig;
+        fixture.close(GONE, 1000);
+        return fixture;
     }
 
-    private static long nextHolder(final ServiceRig rig) {
-        rig.release(HOLDER, 1000, HOLDER, 2, Token.of(0, 1));
-        rig.takeSaid();
-        rig.describe(HOLDER, 1000, HOLDER, 3);
-        return Long.parseLong(rig.takeSaid().get(0).replaceAll(".*holder=(\\d+).*", "$1"));
+    private static long nextHolder(final ServiceFixture fixture) {
+        fixture.release(HOLDER, 1000, HOLDER, 2, Token.of(0, 1));
+        fixture.takeSaid();
+        fixture.describe(HOLDER, 1000, HOLDER, 3);
+        return Long.parseLong(fixture.takeSaid().get(0).replaceAll(".*holder=(\\d+).*", "$1"));
     }
 }

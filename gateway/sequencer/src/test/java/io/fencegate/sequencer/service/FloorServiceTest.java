@@ -26,13 +26,13 @@ class FloorServiceTest {
 
     @Test
     void aGatewaysProofRaisesTheFloorOnceAndIsAnsweredOnceMore() {
-        final ServiceRig rig = begun(SealKey.Source.of(KEY));
+        final ServiceFixture fixture = begun(SealKey.Source.of(KEY));
 
-        rig.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
-        rig.raiseFloor(1, 1020, 3, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
-        rig.raiseFloor(1, 1030, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
-        rig.release(1, 1040, ANN, 4, Token.of(0, 1));
-        rig.acquire(1, 1050, ANN, 5, 0);
+        fixture.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+        fixture.raiseFloor(1, 1020, 3, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+        fixture.raiseFloor(1, 1030, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+        fixture.release(1, 1040, ANN, 4, Token.of(0, 1));
+        fixture.acquire(1, 1050, ANN, 5, 0);
 
         assertEquals(
                 List.of(
@@ -42,60 +42,62 @@ class FloorServiceTest {
                         "1: FloorRaised request=2 termOffset=65536",
                         "1: Released",
                         "1: Granted client=7 request=5 token=" + Token.of(65_536, 2) + " remaining=1000"),
-                rig.said);
+                fixture.said);
     }
 
     @Test
     void whatProvesNothingIsRefusedAndCounted() {
-        final ServiceRig rig = begun(SealKey.Source.of(KEY));
-        rig.said.clear();
+        final ServiceFixture fixture = begun(SealKey.Source.of(KEY));
+        fixture.said.clear();
 
-        rig.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF + 1);
-        rig.raiseFloor(1, 1010, 3, EARLIER_TOKEN + 1, EARLIER_CLIENT, PROOF);
-        rig.raiseFloor(1, 1010, 4, EARLIER_TOKEN, EARLIER_CLIENT + 1, PROOF);
-        rig.raiseFloor(1, 1010, 5, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
-        rig.raiseFloor(1, 1010, 6, EARLIER_TOKEN, EARLIER_CLIENT, seal());
-        rig.raiseFloor(1, 1010, 7, -1, EARLIER_CLIENT, PROOF);
+        fixture.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF + 1);
+        fixture.raiseFloor(1, 1010, 3, EARLIER_TOKEN + 1, EARLIER_CLIENT, PROOF);
+        fixture.raiseFloor(1, 1010, 4, EARLIER_TOKEN, EARLIER_CLIENT + 1, PROOF);
+        fixture.raiseFloor(1, 1010, 5, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
+        fixture.raiseFloor(1, 1010, 6, EARLIER_TOKEN, EARLIER_CLIENT, seal());
+        fixture.raiseFloor(1, 1010, 7, -1, EARLIER_CLIENT, PROOF);
 
         final String refused = " client=7 token=0 holder=0 end=UNKNOWN";
         assertEquals(
-                5, rig.said.stream().filter(("1: BAD_SEAL" + refused)::equals).count(), rig.said::toString);
-        assertEquals("1: MALFORMED" + refused, rig.said.get(5));
-        assertEquals(5, rig.counters.refusals(LeaseVerdict.BAD_SEAL));
-        rig.said.clear();
-        rig.acquire(1, 1020, ANN, 8, 0);
-        assertEquals(List.of("1: Granted client=7 request=8 token=1 remaining=1000"), rig.said);
+                5,
+                fixture.said.stream().filter(("1: BAD_SEAL" + refused)::equals).count(),
+                fixture.said::toString);
+        assertEquals("1: MALFORMED" + refused, fixture.said.get(5));
+        assertEquals(5, fixture.counters.refusals(LeaseVerdict.BAD_SEAL));
+        fixture.said.clear();
+        fixture.acquire(1, 1020, ANN, 8, 0);
+        assertEquals(List.of("1: Granted client=7 request=8 token=1 remaining=1000"), fixture.said);
     }
 
     @Test
     void whichKeysProveIsInTheLogAndAnyLiveOneDoes() {
         final List<SealKey> file = new ArrayList<>(List.of(KEY));
-        final ServiceRig rig = begun(() -> List.copyOf(file));
+        final ServiceFixture fixture = begun(() -> List.copyOf(file));
         file.add(OTHER_KEY);
-        rig.said.clear();
+        fixture.said.clear();
 
-        rig.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
-        rig.changeKey(1, 1020, change(SealKey.Action.ADD, OTHER_KEY, KEY, 1));
-        rig.raiseFloor(1, 1030, 3, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
-        rig.raiseFloor(1, 1040, 4, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
-        rig.changeKey(1, 1050, change(SealKey.Action.RETIRE, KEY, OTHER_KEY, 2));
-        rig.raiseFloor(1, 1060, 5, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+        fixture.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
+        fixture.changeKey(1, 1020, change(SealKey.Action.ADD, OTHER_KEY, KEY, 1));
+        fixture.raiseFloor(1, 1030, 3, EARLIER_TOKEN, EARLIER_CLIENT, proof(OTHER_KEY));
+        fixture.raiseFloor(1, 1040, 4, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+        fixture.changeKey(1, 1050, change(SealKey.Action.RETIRE, KEY, OTHER_KEY, 2));
+        fixture.raiseFloor(1, 1060, 5, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
 
         assertEquals(
                 List.of("BAD_SEAL", "Keys", "FloorRaised", "FloorKept", "Keys", "BAD_SEAL"),
-                rig.said.stream().map(line -> line.split(" ")[1]).toList());
+                fixture.said.stream().map(line -> line.split(" ")[1]).toList());
     }
 
     @Test
     void withoutAKeyNoProofIsBelievedButAnOperatorIs() {
-        final ServiceRig rig = begun(SealKey.Source.of());
-        rig.said.clear();
+        final ServiceFixture fixture = begun(SealKey.Source.of());
+        fixture.said.clear();
 
-        rig.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, 0);
-        rig.setFloor(1, 1020, 3, EARLIER_TOKEN);
-        rig.setFloor(1, 1030, 4, EARLIER_TOKEN);
-        rig.setFloor(1, 1040, 5, Token.of(Token.TERM_MAX, 1));
-        rig.setFloor(1, 1050, 6, 0);
+        fixture.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, 0);
+        fixture.setFloor(1, 1020, 3, EARLIER_TOKEN);
+        fixture.setFloor(1, 1030, 4, EARLIER_TOKEN);
+        fixture.setFloor(1, 1040, 5, Token.of(Token.TERM_MAX, 1));
+        fixture.setFloor(1, 1050, 6, 0);
 
         assertEquals(
                 List.of(
@@ -104,26 +106,26 @@ class FloorServiceTest {
                         "1: FloorKept request=4 termOffset=65536",
                         "1: TOKENS_EXHAUSTED client=7 token=0 holder=0 end=UNKNOWN",
                         "1: MALFORMED client=7 token=0 holder=0 end=UNKNOWN"),
-                rig.said);
+                fixture.said);
     }
 
     @Test
     void theFloorAndItsAnswersOutliveSnapshotRestartAndLeader() {
-        final ServiceRig first = begun(SealKey.Source.of(KEY));
+        final ServiceFixture first = begun(SealKey.Source.of(KEY));
         first.raiseFloor(1, 1010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
         first.setFloor(1, 1020, 3, EARLIER_TOKEN);
-        final ServiceRig second =
-                new ServiceRig(SealKey.Source.of(KEY)).startFrom(first.snapshot(), first.logPosition());
+        final ServiceFixture second =
+                new ServiceFixture(SealKey.Source.of(KEY)).startFrom(first.snapshot(), first.logPosition());
         second.knows(1);
         first.said.clear();
 
-        for (final ServiceRig rig : List.of(first, second)) {
-            rig.term(2, 2000);
-            rig.raiseFloor(1, 2010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
-            rig.raiseFloor(1, 2010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF + 1);
-            rig.setFloor(1, 2020, 3, EARLIER_TOKEN);
-            rig.release(1, 2030, ANN, 4, Token.of(0, 1));
-            rig.acquire(1, 2040, ANN, 5, 0);
+        for (final ServiceFixture fixture : List.of(first, second)) {
+            fixture.term(2, 2000);
+            fixture.raiseFloor(1, 2010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF);
+            fixture.raiseFloor(1, 2010, 2, EARLIER_TOKEN, EARLIER_CLIENT, PROOF + 1);
+            fixture.setFloor(1, 2020, 3, EARLIER_TOKEN);
+            fixture.release(1, 2030, ANN, 4, Token.of(0, 1));
+            fixture.acquire(1, 2040, ANN, 5, 0);
         }
 
         assertEquals(
@@ -143,12 +145,12 @@ class FloorServiceTest {
         }
     }
 
-    private static ServiceRig begun(final SealKey.Source keyFile) {
-        final ServiceRig rig = new ServiceRig(keyFile).start();
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.acquire(1, 1000, ANN, 1, 0);
-        return rig;
+    private static ServiceFixture begun(final SealKey.Source keyFile) {
+        final ServiceFixture fixture = new ServiceFixture(keyFile).start();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.acquire(1, 1000, ANN, 1, 0);
+        return fixture;
     }
 
     private static ChangeKeyCommand change(

@@ -21,62 +21,62 @@ import org.junit.jupiter.api.Test;
 class FoundingTest {
     private static final long ANN = 7;
     private static final LeaseLimits OTHERS = new LeaseLimits(101, 10, 50, 20, 5, 4, 8, 60_000);
-    private static final BootstrapConfig OURS = new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS);
+    private static final BootstrapConfig OURS = new BootstrapConfig(1, ServiceFixture.TICK_MS, ServiceFixture.LIMITS);
 
     @Test
     void aNewClusterSchedulesOneTimerThatBearsItsCharter() {
-        final ServiceRig rig = unfounded();
+        final ServiceFixture fixture = unfounded();
 
-        assertEquals(Map.of(timerOf(OURS), 1000L), rig.timers);
+        assertEquals(Map.of(timerOf(OURS), 1000L), fixture.timers);
         assertTrue(timerOf(OURS) < 0);
-        assertFalse(rig.counters.isFounded());
+        assertFalse(fixture.counters.isFounded());
     }
 
     @Test
     void commandsBeforeTheFoundingAreRefusedAndLeaveNothingBehind() {
-        final ServiceRig rig = unfounded();
-        final List<byte[]> before = rig.snapshot();
-        rig.acquire(1, 1000, ANN, 1, 0);
-        rig.release(1, 1000, ANN, 2, 1);
-        rig.cancelWait(1, 1000, ANN, 3, 1);
-        rig.revoke(1, 1000, ANN, 4, 1);
-        rig.describe(1, 1000, ANN, 5);
-        rig.watch(1, 1000, ANN, 6, "");
-        rig.unwatch(1, 1000, ANN, 7, 6);
-        rig.list(1, 1000, ANN, 8, "");
+        final ServiceFixture fixture = unfounded();
+        final List<byte[]> before = fixture.snapshot();
+        fixture.acquire(1, 1000, ANN, 1, 0);
+        fixture.release(1, 1000, ANN, 2, 1);
+        fixture.cancelWait(1, 1000, ANN, 3, 1);
+        fixture.revoke(1, 1000, ANN, 4, 1);
+        fixture.describe(1, 1000, ANN, 5);
+        fixture.watch(1, 1000, ANN, 6, "");
+        fixture.unwatch(1, 1000, ANN, 7, 6);
+        fixture.list(1, 1000, ANN, 8, "");
 
-        assertEquals(8, rig.said.size());
-        assertEquals(Set.of("1: NOT_FOUNDED client=7 token=0 holder=0 end=UNKNOWN"), Set.copyOf(rig.said));
-        assertEquals(8, rig.counters.refusals(LeaseVerdict.NOT_FOUNDED));
-        assertArrayEquals(recordsOfState(before), recordsOfState(rig.snapshot()));
+        assertEquals(8, fixture.said.size());
+        assertEquals(Set.of("1: NOT_FOUNDED client=7 token=0 holder=0 end=UNKNOWN"), Set.copyOf(fixture.said));
+        assertEquals(8, fixture.counters.refusals(LeaseVerdict.NOT_FOUNDED));
+        assertArrayEquals(recordsOfState(before), recordsOfState(fixture.snapshot()));
 
-        rig.fire(timerOf(OURS), 1001);
-        rig.said.clear();
-        rig.acquire(1, 1002, ANN, 1, 0);
-        assertEquals(List.of("1: Granted client=7 request=1 token=1 remaining=1000"), rig.said);
-        assertTrue(rig.counters.isFounded());
+        fixture.fire(timerOf(OURS), 1001);
+        fixture.said.clear();
+        fixture.acquire(1, 1002, ANN, 1, 0);
+        assertEquals(List.of("1: Granted client=7 request=1 token=1 remaining=1000"), fixture.said);
+        assertTrue(fixture.counters.isFounded());
     }
 
     @Test
     void aTermWithoutFoundingLeavesItToTheNextOne() {
-        final ServiceRig rig = unfounded();
-        rig.timers.clear();
+        final ServiceFixture fixture = unfounded();
+        fixture.timers.clear();
 
-        rig.termOnly(1, 2000);
-        assertEquals(Map.of(timerOf(OURS), 2000L), rig.timers);
-        rig.fire(timerOf(OURS), 2001);
-        rig.termOnly(2, 3000);
+        fixture.termOnly(1, 2000);
+        assertEquals(Map.of(timerOf(OURS), 2000L), fixture.timers);
+        fixture.fire(timerOf(OURS), 2001);
+        fixture.termOnly(2, 3000);
 
-        assertEquals(Map.of(), rig.timers);
+        assertEquals(Map.of(), fixture.timers);
     }
 
     @Test
     void aNodeOfOtherLimitsStopsWhereTheLogIsFounded() {
-        final ServiceRig rig = unfounded();
-        final long others = timerOf(new BootstrapConfig(1, ServiceRig.TICK_MS, OTHERS));
+        final ServiceFixture fixture = unfounded();
+        final long others = timerOf(new BootstrapConfig(1, ServiceFixture.TICK_MS, OTHERS));
 
         final IncompatibleNodeException stopped =
-                assertThrows(IncompatibleNodeException.class, () -> rig.fire(others, 1001));
+                assertThrows(IncompatibleNodeException.class, () -> fixture.fire(others, 1001));
 
         assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
         assertTrue(
@@ -85,33 +85,33 @@ class FoundingTest {
                                 + " tickMs=100 leases=100 "),
                 stopped::getMessage);
         assertEquals(1, stopped.getMessage().lines().count());
-        assertFalse(rig.counters.isFounded());
+        assertFalse(fixture.counters.isFounded());
     }
 
     @Test
     void whoeverIsFoundedFirstCountsAndALaterOneChangesNothing() {
-        final ServiceRig rig = unfounded();
-        rig.fire(timerOf(OURS), 1001);
-        rig.acquire(1, 1002, ANN, 1, 0);
-        final List<byte[]> before = rig.snapshot();
+        final ServiceFixture fixture = unfounded();
+        fixture.fire(timerOf(OURS), 1001);
+        fixture.acquire(1, 1002, ANN, 1, 0);
+        final List<byte[]> before = fixture.snapshot();
 
-        rig.fire(timerOf(OURS), 1002);
-        rig.fire(timerOf(new BootstrapConfig(1, ServiceRig.TICK_MS, OTHERS)), 1002);
+        fixture.fire(timerOf(OURS), 1002);
+        fixture.fire(timerOf(new BootstrapConfig(1, ServiceFixture.TICK_MS, OTHERS)), 1002);
 
-        assertEquals(2, rig.counters.foundingsIgnored());
-        assertArrayEquals(recordsOfState(before), recordsOfState(rig.snapshot()));
+        assertEquals(2, fixture.counters.foundingsIgnored());
+        assertArrayEquals(recordsOfState(before), recordsOfState(fixture.snapshot()));
     }
 
     @Test
     void aSnapshotSaysWhetherTheClusterIsFounded() {
-        final ServiceRig early = unfounded();
-        final ServiceRig restored = new ServiceRig().startFrom(early.snapshot(), early.logPosition());
+        final ServiceFixture early = unfounded();
+        final ServiceFixture restored = new ServiceFixture().startFrom(early.snapshot(), early.logPosition());
         assertFalse(restored.counters.isFounded());
         restored.termOnly(1, 2000);
         assertEquals(Set.of(timerOf(OURS)), restored.timers.keySet());
 
         early.fire(timerOf(OURS), 1001);
-        final ServiceRig later = new ServiceRig().startFrom(early.snapshot(), early.logPosition());
+        final ServiceFixture later = new ServiceFixture().startFrom(early.snapshot(), early.logPosition());
         assertTrue(later.counters.isFounded());
         later.termOnly(1, 2000);
         assertEquals(Map.of(), later.timers);
@@ -119,14 +119,14 @@ class FoundingTest {
 
     @Test
     void aSnapshotOfAnotherTickStopsTheNode() {
-        final ServiceRig rig = unfounded();
-        rig.fire(timerOf(OURS), 1001);
-        final List<byte[]> snapshot = rig.snapshot();
+        final ServiceFixture fixture = unfounded();
+        fixture.fire(timerOf(OURS), 1001);
+        final List<byte[]> snapshot = fixture.snapshot();
 
         final IncompatibleNodeException stopped = assertThrows(
                 IncompatibleNodeException.class,
-                () -> new ServiceRig(1, new BootstrapConfig(1, 200, ServiceRig.LIMITS))
-                        .startFrom(snapshot, rig.logPosition()));
+                () -> new ServiceFixture(1, new BootstrapConfig(1, 200, ServiceFixture.LIMITS))
+                        .startFrom(snapshot, fixture.logPosition()));
 
         assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
         assertTrue(stopped.getMessage().contains("tickMs=200"), stopped::getMessage);
@@ -135,11 +135,11 @@ class FoundingTest {
     @Test
     void everyValueOfACharterDecides() {
         final long ours = OURS.digest();
-        assertEquals(ours, new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS).digest());
+        assertEquals(ours, new BootstrapConfig(1, ServiceFixture.TICK_MS, ServiceFixture.LIMITS).digest());
         assertEquals(0, ours >>> 62);
         final List<BootstrapConfig> others = List.of(
-                new BootstrapConfig(3, 100, ServiceRig.LIMITS),
-                new BootstrapConfig(1, 101, ServiceRig.LIMITS),
+                new BootstrapConfig(3, 100, ServiceFixture.LIMITS),
+                new BootstrapConfig(1, 101, ServiceFixture.LIMITS),
                 new BootstrapConfig(1, 100, new LeaseLimits(101, 10, 50, 20, 5, 4, 8, 60_000)),
                 new BootstrapConfig(1, 100, new LeaseLimits(100, 11, 50, 20, 5, 4, 8, 60_000)),
                 new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 51, 20, 5, 4, 8, 60_000)),
@@ -156,11 +156,11 @@ class FoundingTest {
                 others.stream().map(BootstrapConfig::digest).distinct().count());
     }
 
-    private static ServiceRig unfounded() {
-        final ServiceRig rig = new ServiceRig().start();
-        rig.termOnly(0, 1000);
-        rig.open(1, 1000);
-        return rig;
+    private static ServiceFixture unfounded() {
+        final ServiceFixture fixture = new ServiceFixture().start();
+        fixture.termOnly(0, 1000);
+        fixture.open(1, 1000);
+        return fixture;
     }
 
     private static long timerOf(final BootstrapConfig charter) {

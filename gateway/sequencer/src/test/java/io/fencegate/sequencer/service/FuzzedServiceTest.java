@@ -51,8 +51,8 @@ class FuzzedServiceTest {
             LeaseVerdict.LAST_KEY,
             LeaseVerdict.NOT_FOUNDED);
 
-    private final ServiceRig speaking = new ServiceRig(1, LIMITS);
-    private final ServiceRig mute = new ServiceRig(Publication.BACK_PRESSURED, LIMITS);
+    private final ServiceFixture speaking = new ServiceFixture(1, LIMITS);
+    private final ServiceFixture mute = new ServiceFixture(Publication.BACK_PRESSURED, LIMITS);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2048]);
     private final WireCommands commands = new WireCommands(buffer, 0);
     private Random random;
@@ -65,9 +65,9 @@ class FuzzedServiceTest {
     @ValueSource(longs = {5101, 6, 20_261_129})
     void nothingThrowsAndEverythingIsAnswered(final long seed) {
         random = new Random(seed);
-        for (final ServiceRig rig : rigs()) {
-            rig.start();
-            rig.term(term, timestamp);
+        for (final ServiceFixture fixture : fixtures()) {
+            fixture.start();
+            fixture.term(term, timestamp);
         }
         while (sessionsOpened < SESSIONS) {
             openSession();
@@ -77,7 +77,8 @@ class FuzzedServiceTest {
             entry(i, seed);
         }
 
-        final ServiceRig restored = new ServiceRig(1, LIMITS).startFrom(speaking.snapshot(), speaking.logPosition());
+        final ServiceFixture restored =
+                new ServiceFixture(1, LIMITS).startFrom(speaking.snapshot(), speaking.logPosition());
         assertArrayEquals(speaking.snapshot().toArray(), mute.snapshot().toArray());
         assertArrayEquals(speaking.snapshot().toArray(), restored.snapshot().toArray());
         for (final LeaseVerdict verdict : LeaseVerdict.values()) {
@@ -92,13 +93,13 @@ class FuzzedServiceTest {
         final int kind = random.nextInt(1000);
         if (kind == 0) {
             term += 1 + random.nextInt(3);
-            rigs().forEach(rig -> rig.term(term, timestamp));
+            fixtures().forEach(fixture -> fixture.term(term, timestamp));
         } else if (kind < 5) {
             final long oldest = sessionsOpened - SESSIONS + 1;
-            rigs().forEach(rig -> rig.close(oldest, timestamp));
+            fixtures().forEach(fixture -> fixture.close(oldest, timestamp));
             openSession();
         } else if (kind < 60) {
-            rigs().forEach(this::fire);
+            fixtures().forEach(this::fire);
         } else {
             final byte[] bytes = random.nextInt(20) == 0 ? noise() : mutated(command());
             final long session = sessionsOpened - random.nextInt(SESSIONS);
@@ -111,12 +112,12 @@ class FuzzedServiceTest {
     }
 
     /** Fires the timer that is due next, or one that was never set. */
-    private void fire(final ServiceRig rig) {
-        final long id = rig.timers.isEmpty()
+    private void fire(final ServiceFixture fixture) {
+        final long id = fixture.timers.isEmpty()
                 ? Long.MAX_VALUE
-                : rig.timers.keySet().iterator().next();
-        rig.fire(id, timestamp);
-        rig.takeSaid();
+                : fixture.timers.keySet().iterator().next();
+        fixture.fire(id, timestamp);
+        fixture.takeSaid();
     }
 
     private void openSession() {
@@ -124,10 +125,10 @@ class FuzzedServiceTest {
         // A few are of somebody, who may not speak for the others' clients.
         final Principal principal = sessionsOpened % 12 == 0 ? new Principal("alice") : Principal.ANONYMOUS;
         final byte[] known = new SessionPrincipal(principal, Principal.ANONYMOUS).encode();
-        rigs().forEach(rig -> rig.open(sessionsOpened, timestamp, known));
+        fixtures().forEach(fixture -> fixture.open(sessionsOpened, timestamp, known));
     }
 
-    private List<ServiceRig> rigs() {
+    private List<ServiceFixture> fixtures() {
         return List.of(speaking, mute);
     }
 

@@ -41,13 +41,13 @@ final class GoldenSnapshotTest {
             lines(FILE).stream().map(HexFormat.of()::parseHex).toList();
     private final SnapshotBeginDecoder begin = new SnapshotBeginDecoder()
             .wrapAndApplyHeader(new UnsafeBuffer(golden.get(0)), 0, new MessageHeaderDecoder());
-    private final ServiceRig rig = new ServiceRig().start();
+    private final ServiceFixture fixture = new ServiceFixture().start();
 
     @Test
     void theSameLogWritesTheSameBytes() {
         live();
 
-        assertEquals(text(golden), text(rig.snapshot()), "what is written now, to be compared with " + FILE);
+        assertEquals(text(golden), text(fixture.snapshot()), "what is written now, to be compared with " + FILE);
     }
 
     @Test
@@ -63,19 +63,19 @@ final class GoldenSnapshotTest {
     @Test
     void aNodeThatLoadsItGoesOnLikeTheOneThatTookIt() {
         live();
-        final ServiceRig loaded = new ServiceRig().startFrom(golden, begin.logPosition());
+        final ServiceFixture loaded = new ServiceFixture().startFrom(golden, begin.logPosition());
         loaded.knows(101);
         loaded.knows(103);
-        rig.takeSaid();
+        fixture.takeSaid();
 
-        for (final ServiceRig node : List.of(rig, loaded)) {
+        for (final ServiceFixture node : List.of(fixture, loaded)) {
             node.fire(begin.timerId(), 5_000);
             node.renew(101, 5_100, 7, 6, Token.of(TERM, 2));
             node.acquire(103, 5_200, 10, -4, 0, "fresh");
         }
 
-        assertEquals(text(rig.snapshot()), text(loaded.snapshot()));
-        assertFalse(rig.takeSaid().isEmpty());
+        assertEquals(text(fixture.snapshot()), text(loaded.snapshot()));
+        assertFalse(fixture.takeSaid().isEmpty());
     }
 
     @Test
@@ -106,34 +106,34 @@ final class GoldenSnapshotTest {
 
     /** Every kind of record comes of this. */
     private void live() {
-        rig.term(TERM, 1_000);
-        rig.open(101, 1_000);
-        rig.open(102, 1_000);
-        rig.open(103, 1_000);
-        rig.watch(103, 1_010, 10, 90, "or");
-        rig.watch(103, 1_010, 10, 91, "");
-        rig.acquire(101, 1_020, 7, 1, 0);
-        rig.acquire(101, 1_030, 7, 2, 0, "billing/\u00e9");
-        rig.renew(101, 1_040, 7, 3, Token.of(TERM, 1));
-        rig.acquire(102, 1_050, 8, Long.MAX_VALUE, 5_000);
-        rig.acquire(102, 1_060, 9, 1, 5_000);
-        rig.cancelWait(102, 1_070, 9, 2, 1);
-        rig.acquire(103, 1_080, 10, -5, 0);
-        rig.release(101, 1_090, 7, 4, Token.of(TERM, 1));
-        rig.acquire(101, 1_100, 11, 1, 4_000);
-        rig.revoke(103, 1_110, 12, 1, Token.of(TERM, 3));
-        rig.acquire(101, 1_120, 7, 5, 3_000);
-        rig.acquire(103, 1_130, 12, 2, 3_000);
-        rig.renew(102, 1_140, 8, Long.MIN_VALUE, Token.of(TERM, 3));
-        rig.close(102, 1_150);
+        fixture.term(TERM, 1_000);
+        fixture.open(101, 1_000);
+        fixture.open(102, 1_000);
+        fixture.open(103, 1_000);
+        fixture.watch(103, 1_010, 10, 90, "or");
+        fixture.watch(103, 1_010, 10, 91, "");
+        fixture.acquire(101, 1_020, 7, 1, 0);
+        fixture.acquire(101, 1_030, 7, 2, 0, "billing/\u00e9");
+        fixture.renew(101, 1_040, 7, 3, Token.of(TERM, 1));
+        fixture.acquire(102, 1_050, 8, Long.MAX_VALUE, 5_000);
+        fixture.acquire(102, 1_060, 9, 1, 5_000);
+        fixture.cancelWait(102, 1_070, 9, 2, 1);
+        fixture.acquire(103, 1_080, 10, -5, 0);
+        fixture.release(101, 1_090, 7, 4, Token.of(TERM, 1));
+        fixture.acquire(101, 1_100, 11, 1, 4_000);
+        fixture.revoke(103, 1_110, 12, 1, Token.of(TERM, 3));
+        fixture.acquire(101, 1_120, 7, 5, 3_000);
+        fixture.acquire(103, 1_130, 12, 2, 3_000);
+        fixture.renew(102, 1_140, 8, Long.MIN_VALUE, Token.of(TERM, 3));
+        fixture.close(102, 1_150);
         final LeaseLimits limits = new LeaseLimits(90, 9, 40, 19, 4, 3, 7, 50_000);
         final LimitChange change = new LimitChange(12, 3, 0, LeaseLimit.all(limits::valueOf));
-        rig.message(103, 1_150, rig.commands().changeLimits(change));
+        fixture.message(103, 1_150, fixture.commands().changeLimits(change));
     }
 
     private boolean isWhole(final List<byte[]> records) {
         try {
-            return new ServiceRig().load(records, begin.logPosition());
+            return new ServiceFixture().load(records, begin.logPosition());
         } catch (final SnapshotException expected) {
             return false;
         }

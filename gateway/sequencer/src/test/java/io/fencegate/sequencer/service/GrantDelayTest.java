@@ -21,18 +21,18 @@ class GrantDelayTest {
     private static final long DELAY_MS = 20_000;
     private static final long END_MS = 1000 + DELAY_MS;
     private static final long CONFIG_TIMER =
-            Long.MIN_VALUE | 1L << 62 | new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS).digest();
+            Long.MIN_VALUE | 1L << 62 | new BootstrapConfig(1, ServiceFixture.TICK_MS, ServiceFixture.LIMITS).digest();
 
-    private final ServiceRig rig = bootstrapped(ServiceRig.LIMITS);
+    private final ServiceFixture fixture = bootstrapped(ServiceFixture.LIMITS);
 
     @Test
     void anAcquireWithoutAWaitIsDeniedUntilTheLastMillisecond() {
-        rig.acquire(1, 1000, 7, 1, 0);
-        tickUntil(rig, END_MS - 1);
-        rig.acquire(1, END_MS - 1, 7, 1, 0);
-        rig.acquire(1, END_MS - 1, 7, 2, 0);
-        rig.acquire(1, END_MS, 7, 2, 0);
-        rig.acquire(1, END_MS, 7, 3, 0);
+        fixture.acquire(1, 1000, 7, 1, 0);
+        tickUntil(fixture, END_MS - 1);
+        fixture.acquire(1, END_MS - 1, 7, 1, 0);
+        fixture.acquire(1, END_MS - 1, 7, 2, 0);
+        fixture.acquire(1, END_MS, 7, 2, 0);
+        fixture.acquire(1, END_MS, 7, 3, 0);
 
         assertEquals(
                 List.of(
@@ -41,36 +41,36 @@ class GrantDelayTest {
                         "1: Denied holder=0 token=0 remaining=1",
                         "1: Denied holder=0 token=0 remaining=0",
                         "1: Granted client=7 request=3 token=1 remaining=1000"),
-                rig.takeSaid());
+                fixture.takeSaid());
     }
 
     @Test
     void waitersAreGrantedInOrderAndANewcomerDoesNotOvertakeThem() {
         for (int i = 0; i < 6; i++) { // More than the sweep before one command grants.
-            rig.acquire(1, 1000, 6, i, 60_000, "a" + i);
+            fixture.acquire(1, 1000, 6, i, 60_000, "a" + i);
         }
-        rig.acquire(1, 1000, 7, 1, 60_000);
-        rig.acquire(1, 1000, 8, 1, 60_000);
-        tickUntil(rig, END_MS - 1);
-        assertTrue(rig.takeSaid().stream().allMatch(line -> line.contains("Queued")));
+        fixture.acquire(1, 1000, 7, 1, 60_000);
+        fixture.acquire(1, 1000, 8, 1, 60_000);
+        tickUntil(fixture, END_MS - 1);
+        assertTrue(fixture.takeSaid().stream().allMatch(line -> line.contains("Queued")));
 
-        rig.acquire(1, END_MS, 9, 1, 60_000);
+        fixture.acquire(1, END_MS, 9, 1, 60_000);
         assertEquals(
                 List.of("1: Granted client=7 request=1 token=5 remaining=1000", "1: Queued client=9 place=2"),
-                rig.takeSaid().subList(4, 6));
-        tickUntil(rig, END_MS + 1000);
+                fixture.takeSaid().subList(4, 6));
+        tickUntil(fixture, END_MS + 1000);
         assertEquals(
                 "1: Granted client=8 request=1 token=8 remaining=1000",
-                rig.takeSaid().get(2));
+                fixture.takeSaid().get(2));
     }
 
     @Test
     void anEarlierLeaseIsLostAndAQueryShowsTheDelay() {
-        rig.acquire(1, 1000, 8, 1, 60_000);
-        rig.renew(1, 1500, 7, 1, 1);
-        rig.describe(1, 1500, 7, 2);
-        rig.list(1, 1500, 7, 3, "");
-        rig.service.doBackgroundWork(0);
+        fixture.acquire(1, 1000, 8, 1, 60_000);
+        fixture.renew(1, 1500, 7, 1, 1);
+        fixture.describe(1, 1500, 7, 2);
+        fixture.list(1, 1500, 7, 3, "");
+        fixture.service.doBackgroundWork(0);
 
         assertEquals(
                 List.of(
@@ -78,13 +78,13 @@ class GrantDelayTest {
                         "1: LEASE_LOST client=7 token=0 holder=0 end=UNKNOWN",
                         "1: Described holder=0 token=0 ttl=0 remaining=19500 waiters=1 name=orders",
                         "1: Leases [] more=0 last="),
-                rig.takeSaid());
-        assertEquals(19_500, rig.counters.grantsWithheldMs());
+                fixture.takeSaid());
+        assertEquals(19_500, fixture.counters.grantsWithheldMs());
     }
 
     @Test
     void aQueueCountsAsALeaseOnlyWhileItHasAWaiter() {
-        final ServiceRig small = bootstrapped(new LeaseLimits(1, 1, 50, 20, 5, 4, 8, 60_000));
+        final ServiceFixture small = bootstrapped(new LeaseLimits(1, 1, 50, 20, 5, 4, 8, 60_000));
         small.acquire(1, 1000, 7, 1, 500, "a");
         small.acquire(1, 1000, 8, 1, 500, "a");
         small.acquire(1, 1000, 8, 2, 500);
@@ -108,18 +108,18 @@ class GrantDelayTest {
 
     @Test
     void anIdleClusterTicksUntilTheEndAndNoLonger() {
-        tickUntil(rig, END_MS - 1);
-        assertFalse(rig.timers.isEmpty());
+        tickUntil(fixture, END_MS - 1);
+        assertFalse(fixture.timers.isEmpty());
 
-        tickUntil(rig, END_MS);
-        rig.service.doBackgroundWork(0);
-        assertEquals(Map.of(), rig.timers);
-        assertEquals(0, rig.counters.grantsWithheldMs());
+        tickUntil(fixture, END_MS);
+        fixture.service.doBackgroundWork(0);
+        assertEquals(Map.of(), fixture.timers);
+        assertEquals(0, fixture.counters.grantsWithheldMs());
     }
 
     @Test
     void neitherAnOutageNorAClockJumpEndsIt() {
-        final ServiceRig restarted = restarted(rig);
+        final ServiceFixture restarted = restarted(fixture);
         restarted.term(1, 900_000);
         restarted.acquire(1, 9_000_000, 7, 1, 0);
 
@@ -129,8 +129,8 @@ class GrantDelayTest {
 
     @Test
     void theLogDecidesAndNotANodesOwnSetting() {
-        final ServiceRig without = unbootstrapped(ServiceRig.LIMITS, 0);
-        final ServiceRig with = unbootstrapped(ServiceRig.LIMITS, DELAY_MS);
+        final ServiceFixture without = unbootstrapped(ServiceFixture.LIMITS, 0);
+        final ServiceFixture with = unbootstrapped(ServiceFixture.LIMITS, DELAY_MS);
         without.fire(CONFIG_TIMER + 500, 1000);
         with.fire(CONFIG_TIMER, 1000);
         assertEquals(Map.of(), with.timers);
@@ -144,7 +144,7 @@ class GrantDelayTest {
 
     @Test
     void aLaterTermReplacesTheProposalAndAnotherDigestIsStillRefused() {
-        final ServiceRig node = unbootstrapped(ServiceRig.LIMITS, 0);
+        final ServiceFixture node = unbootstrapped(ServiceFixture.LIMITS, 0);
         node.counters.onGrantDelayWanted(DELAY_MS);
         node.termOnly(1, 2000);
 
@@ -159,12 +159,12 @@ class GrantDelayTest {
     void nothingIsGrantedEarlyAndANodeThatRestartsFromSnapshotsRespondsAlike() {
         for (int seed = 0; seed < 30; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
-            final ServiceRig node = bootstrapped(ServiceRig.LIMITS);
-            ServiceRig other = restarted(node);
+            final ServiceFixture node = bootstrapped(ServiceFixture.LIMITS);
+            ServiceFixture other = restarted(node);
             boolean hasGranted = false;
             long requestId = 0;
             for (long nowMs = 1000; nowMs < END_MS + 5000; nowMs += random.nextInt(400)) {
-                final Consumer<ServiceRig> step = randomStep(random, nowMs, ++requestId);
+                final Consumer<ServiceFixture> step = randomStep(random, nowMs, ++requestId);
                 step.accept(node);
                 step.accept(other);
                 final List<String> said = node.takeSaid();
@@ -178,7 +178,7 @@ class GrantDelayTest {
         }
     }
 
-    private static Consumer<ServiceRig> randomStep(
+    private static Consumer<ServiceFixture> randomStep(
             final SplittableRandom random, final long nowMs, final long requestId) {
         final long client = 1 + random.nextInt(2);
         final long earlier = requestId - random.nextInt(6);
@@ -193,28 +193,28 @@ class GrantDelayTest {
         };
     }
 
-    private static ServiceRig bootstrapped(final LeaseLimits limits) {
-        final ServiceRig node = unbootstrapped(limits, DELAY_MS);
+    private static ServiceFixture bootstrapped(final LeaseLimits limits) {
+        final ServiceFixture node = unbootstrapped(limits, DELAY_MS);
         node.fire(node.timers.keySet().iterator().next(), 1000);
         return node;
     }
 
-    private static ServiceRig unbootstrapped(final LeaseLimits limits, final long delayMs) {
-        final ServiceRig node = new ServiceRig(1, limits).start();
+    private static ServiceFixture unbootstrapped(final LeaseLimits limits, final long delayMs) {
+        final ServiceFixture node = new ServiceFixture(1, limits).start();
         node.counters.onGrantDelayWanted(delayMs);
         node.termOnly(0, 1000);
         node.open(1, 1000);
         return node;
     }
 
-    private static ServiceRig restarted(final ServiceRig node) {
-        final ServiceRig copy = new ServiceRig().startFrom(node.snapshot(), node.logPosition());
+    private static ServiceFixture restarted(final ServiceFixture node) {
+        final ServiceFixture copy = new ServiceFixture().startFrom(node.snapshot(), node.logPosition());
         copy.knows(1);
         return copy;
     }
 
     /** Fires the tick timer at each of its deadlines up to a time. */
-    private static void tickUntil(final ServiceRig node, final long timestamp) {
+    private static void tickUntil(final ServiceFixture node, final long timestamp) {
         while (!node.timers.isEmpty()) {
             final long timerId = node.timers.keySet().iterator().next();
             final long deadlineMs = node.timers.get(timerId);

@@ -20,85 +20,87 @@ class HolderIdentityServiceTest {
     private static final String IDENTITY = "2: Identity holder=1 label=wéb:1 principal=alice";
     private static final byte[] ALICE = "alice".getBytes(StandardCharsets.US_ASCII);
 
-    private final ServiceRig rig = held("wéb:1");
+    private final ServiceFixture fixture = held("wéb:1");
 
     @Test
     void theIdentityPrecedesEveryResponseThatNamesTheHolder() {
-        rig.acquire(READER, NOW, READER, 1, 0);
+        fixture.acquire(READER, NOW, READER, 1, 0);
         assertAnnounced();
-        rig.describe(READER, NOW, READER, 2);
+        fixture.describe(READER, NOW, READER, 2);
         assertAnnounced();
-        rig.acquire(HOLDER, NOW, HOLDER, 2, 0, "prices");
-        rig.takeSaid();
-        rig.list(READER, NOW, READER, 3, "");
-        assertEquals(List.of(IDENTITY, "2: Leases [orders, prices] more=0 last="), rig.takeSaid());
-        rig.renew(READER, NOW, READER, 4, TOKEN);
+        fixture.acquire(HOLDER, NOW, HOLDER, 2, 0, "prices");
+        fixture.takeSaid();
+        fixture.list(READER, NOW, READER, 3, "");
+        assertEquals(List.of(IDENTITY, "2: Leases [orders, prices] more=0 last="), fixture.takeSaid());
+        fixture.renew(READER, NOW, READER, 4, TOKEN);
         assertAnnounced();
-        rig.revoke(READER, NOW, READER, 5, TOKEN);
+        fixture.revoke(READER, NOW, READER, 5, TOKEN);
         assertAnnounced();
     }
 
     @Test
     void aWatcherGetsTheLabelWithTheFirstGrant() {
-        rig.watch(READER, NOW, READER, 1, "new");
-        rig.open(OTHER, NOW);
-        identify(rig, OTHER, OTHER, "job");
-        rig.takeSaid();
-        rig.acquire(OTHER, NOW, OTHER, 1, 0, "new");
+        fixture.watch(READER, NOW, READER, 1, "new");
+        fixture.open(OTHER, NOW);
+        identify(fixture, OTHER, OTHER, "job");
+        fixture.takeSaid();
+        fixture.acquire(OTHER, NOW, OTHER, 1, 0, "new");
         assertEquals(
                 List.of(
                         "2: Identity holder=3 label=job principal=",
                         "2: Event watch=1 revision=2 GRANTED holder=3 token=2 remaining=1000 name=new"),
-                rig.takeSaid().stream().filter(line -> line.startsWith("2:")).toList());
+                fixture.takeSaid().stream()
+                        .filter(line -> line.startsWith("2:"))
+                        .toList());
     }
 
     @Test
     void aSessionWithoutIdentifyGetsOnlyTheResponse() {
-        rig.open(OTHER, NOW);
-        rig.list(OTHER, NOW, OTHER, 1, "");
-        assertEquals(List.of("3: Leases [orders] more=0 last="), rig.takeSaid());
+        fixture.open(OTHER, NOW);
+        fixture.list(OTHER, NOW, OTHER, 1, "");
+        assertEquals(List.of("3: Leases [orders] more=0 last="), fixture.takeSaid());
     }
 
     @Test
     void onlyAnAcquireWithALabelReplacesIt() {
-        rig.close(HOLDER, NOW);
-        rig.open(OTHER, NOW, ALICE);
-        identify(rig, OTHER, HOLDER, "cron:2");
-        rig.renew(OTHER, NOW, HOLDER, 2, TOKEN);
-        assertEquals(IDENTITY, described(rig));
+        fixture.close(HOLDER, NOW);
+        fixture.open(OTHER, NOW, ALICE);
+        identify(fixture, OTHER, HOLDER, "cron:2");
+        fixture.renew(OTHER, NOW, HOLDER, 2, TOKEN);
+        assertEquals(IDENTITY, described(fixture));
 
-        identify(rig, OTHER, HOLDER, "");
-        rig.acquire(OTHER, NOW, HOLDER, 3, 0);
-        assertEquals(IDENTITY, described(rig));
+        identify(fixture, OTHER, HOLDER, "");
+        fixture.acquire(OTHER, NOW, HOLDER, 3, 0);
+        assertEquals(IDENTITY, described(fixture));
 
-        identify(rig, OTHER, HOLDER, "cron:2");
-        rig.acquire(OTHER, NOW, HOLDER, 4, 0);
-        assertEquals("2: Identity holder=1 label=cron:2 principal=alice", described(rig));
+        identify(fixture, OTHER, HOLDER, "cron:2");
+        fixture.acquire(OTHER, NOW, HOLDER, 4, 0);
+        assertEquals("2: Identity holder=1 label=cron:2 principal=alice", described(fixture));
     }
 
     @Test
     void anotherPrincipalCannotRelabelAClient() {
-        rig.open(OTHER, NOW, "bob".getBytes(StandardCharsets.US_ASCII));
-        identify(rig, OTHER, HOLDER, "not mine");
-        rig.acquire(OTHER, NOW, HOLDER, 2, 0);
-        assertEquals(List.of("3: NOT_ALLOWED client=1 token=0 holder=0 end=UNKNOWN"), rig.takeSaid());
-        assertEquals(IDENTITY, described(rig));
+        fixture.open(OTHER, NOW, "bob".getBytes(StandardCharsets.US_ASCII));
+        identify(fixture, OTHER, HOLDER, "not mine");
+        fixture.acquire(OTHER, NOW, HOLDER, 2, 0);
+        assertEquals(List.of("3: NOT_ALLOWED client=1 token=0 holder=0 end=UNKNOWN"), fixture.takeSaid());
+        assertEquals(IDENTITY, described(fixture));
     }
 
     @Test
     void anInvalidLabelIsRefused() {
-        identify(rig, HOLDER, HOLDER, "a\nb");
-        assertEquals(List.of("1: MALFORMED client=1 token=0 holder=0 end=UNKNOWN"), rig.takeSaid());
-        rig.acquire(HOLDER, NOW, HOLDER, 2, 0);
-        assertEquals(IDENTITY, described(rig));
+        identify(fixture, HOLDER, HOLDER, "a\nb");
+        assertEquals(List.of("1: MALFORMED client=1 token=0 holder=0 end=UNKNOWN"), fixture.takeSaid());
+        fixture.acquire(HOLDER, NOW, HOLDER, 2, 0);
+        assertEquals(IDENTITY, described(fixture));
     }
 
     @Test
     void labelsSentBeforeLevel3AreInItsSnapshots() {
-        rig.fire(LEVEL_3_TIMER, NOW);
-        rig.service.takeSnapshot((buffer, offset, length) -> {});
-        final ServiceRig restored = restored();
-        assertArrayEquals(rig.snapshot().toArray(), restored.snapshot().toArray());
+        fixture.fire(LEVEL_3_TIMER, NOW);
+        fixture.service.takeSnapshot((buffer, offset, length) -> {});
+        final ServiceFixture restored = restored();
+        assertArrayEquals(fixture.snapshot().toArray(), restored.snapshot().toArray());
 
         restored.term(1, NOW);
         assertEquals(IDENTITY, described(restored));
@@ -106,14 +108,14 @@ class HolderIdentityServiceTest {
 
     @Test
     void belowLevel3SnapshotsDoNotDependOnLabels() {
-        assertArrayEquals(held("").snapshot().toArray(), rig.snapshot().toArray());
+        assertArrayEquals(held("").snapshot().toArray(), fixture.snapshot().toArray());
     }
 
     @Test
     void aNodeRestoredBelowLevel3AgreesWithOneThatKeptRunning() {
-        rig.service.takeSnapshot((buffer, offset, length) -> {});
-        final ServiceRig restored = restored();
-        for (final ServiceRig node : List.of(rig, restored)) {
+        fixture.service.takeSnapshot((buffer, offset, length) -> {});
+        final ServiceFixture restored = restored();
+        for (final ServiceFixture node : List.of(fixture, restored)) {
             node.fire(LEVEL_3_TIMER, NOW);
             identify(node, READER, READER, "");
             assertEquals("2: Identity holder=1 label= principal=alice", described(node));
@@ -121,28 +123,28 @@ class HolderIdentityServiceTest {
             node.renew(HOLDER, NOW, HOLDER, 2, TOKEN);
             assertEquals(IDENTITY, described(node));
         }
-        assertArrayEquals(rig.snapshot().toArray(), restored.snapshot().toArray());
+        assertArrayEquals(fixture.snapshot().toArray(), restored.snapshot().toArray());
     }
 
     @Test
     void aLabelIsForgottenWithItsClient() {
-        rig.release(HOLDER, NOW, HOLDER, 2, TOKEN);
-        rig.close(HOLDER, NOW);
+        fixture.release(HOLDER, NOW, HOLDER, 2, TOKEN);
+        fixture.close(HOLDER, NOW);
         long now = NOW;
-        while (now < NOW + 2 * ServiceRig.LIMITS.answersKeptMs()) {
-            now += ServiceRig.TICK_MS;
-            rig.describe(READER, now, READER, 1);
+        while (now < NOW + 2 * ServiceFixture.LIMITS.answersKeptMs()) {
+            now += ServiceFixture.TICK_MS;
+            fixture.describe(READER, now, READER, 1);
         }
-        rig.open(OTHER, now);
-        rig.acquire(OTHER, now, OTHER, 1, 0);
-        rig.takeSaid();
-        rig.list(READER, now, READER, 2, "");
-        assertEquals(List.of("2: Leases [orders] more=0 last="), rig.takeSaid());
+        fixture.open(OTHER, now);
+        fixture.acquire(OTHER, now, OTHER, 1, 0);
+        fixture.takeSaid();
+        fixture.list(READER, now, READER, 2, "");
+        assertEquals(List.of("2: Leases [orders] more=0 last="), fixture.takeSaid());
     }
 
     /** The holder identifies itself before the cluster has finished its bootstrap. */
-    private static ServiceRig held(final String label) {
-        final ServiceRig node = new ServiceRig().start();
+    private static ServiceFixture held(final String label) {
+        final ServiceFixture node = new ServiceFixture().start();
         node.termOnly(0, NOW);
         node.open(HOLDER, NOW, ALICE);
         identify(node, HOLDER, HOLDER, label);
@@ -154,24 +156,24 @@ class HolderIdentityServiceTest {
         return node;
     }
 
-    private ServiceRig restored() {
-        final ServiceRig restored = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
+    private ServiceFixture restored() {
+        final ServiceFixture restored = new ServiceFixture().startFrom(fixture.snapshot(), fixture.logPosition());
         restored.knows(HOLDER, ALICE);
         restored.knows(READER);
         return restored;
     }
 
     private void assertAnnounced() {
-        final List<String> said = rig.takeSaid();
+        final List<String> said = fixture.takeSaid();
         assertEquals(2, said.size(), said::toString);
         assertEquals(IDENTITY, said.get(0));
     }
 
-    private static void identify(final ServiceRig node, final long session, final long client, final String label) {
+    private static void identify(final ServiceFixture node, final long session, final long client, final String label) {
         node.message(session, NOW, node.commands().identify(client, label));
     }
 
-    private static String described(final ServiceRig node) {
+    private static String described(final ServiceFixture node) {
         node.takeSaid();
         node.describe(READER, NOW, READER, 9);
         return node.takeSaid().get(0);

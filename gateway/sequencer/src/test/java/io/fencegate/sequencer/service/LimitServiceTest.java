@@ -21,20 +21,20 @@ class LimitServiceTest {
             + " WATCHES_PER_SESSION=4, ANSWERS_PER_CLIENT=8, ANSWERS_KEPT_MS=60000}";
     private static final String TOLD_CHANGED = TOLD_FIRST.replace("LEASES=100", "LEASES=1");
 
-    private final ServiceRig rig = new ServiceRig().start();
+    private final ServiceFixture fixture = new ServiceFixture().start();
 
     @Test
     void whoeverIsLetInMayKnowThemAndOnlyAnOperatorMayChangeThem() {
-        rig.term(0, 1000);
-        rig.open(1, 1000, principal("root"));
-        rig.open(2, 1000, principal("alice"));
+        fixture.term(0, 1000);
+        fixture.open(1, 1000, principal("root"));
+        fixture.open(2, 1000, principal("alice"));
 
-        rig.message(2, 1001, rig.commands().describeLimits(2, 1));
-        rig.message(2, 1001, rig.commands().changeLimits(change(2, 2, 0)));
-        rig.message(1, 1001, rig.commands().changeLimits(change(1, 1, 0)));
-        rig.message(1, 1001, rig.commands().changeLimits(change(1, 1, 0)));
-        rig.message(1, 1001, rig.commands().changeLimits(change(1, 2, 0)));
-        rig.message(2, 1001, rig.commands().describeLimits(2, 3));
+        fixture.message(2, 1001, fixture.commands().describeLimits(2, 1));
+        fixture.message(2, 1001, fixture.commands().changeLimits(change(2, 2, 0)));
+        fixture.message(1, 1001, fixture.commands().changeLimits(change(1, 1, 0)));
+        fixture.message(1, 1001, fixture.commands().changeLimits(change(1, 1, 0)));
+        fixture.message(1, 1001, fixture.commands().changeLimits(change(1, 2, 0)));
+        fixture.message(2, 1001, fixture.commands().describeLimits(2, 3));
 
         assertEquals(
                 List.of(
@@ -44,22 +44,22 @@ class LimitServiceTest {
                         "1: Limits request=1 revision=1 " + TOLD_CHANGED,
                         "1: LIMITS_CHANGED client=1 token=0 holder=0 end=UNKNOWN",
                         "2: Limits request=3 revision=1 " + TOLD_CHANGED),
-                rig.takeSaid());
-        rig.service.doBackgroundWork(0);
-        assertEquals(1, rig.counters.limit(LeaseLimit.LEASES));
-        assertEquals(1, rig.counters.refusals(LeaseVerdict.LIMITS_CHANGED));
+                fixture.takeSaid());
+        fixture.service.doBackgroundWork(0);
+        assertEquals(1, fixture.counters.limit(LeaseLimit.LEASES));
+        assertEquals(1, fixture.counters.refusals(LeaseVerdict.LIMITS_CHANGED));
     }
 
     @Test
     void aNodeOfTheFirstLimitsGoesOnWithTheChangedOnesAndOneOfTheChangedOnesStops() {
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.acquire(1, 1001, 7, 1, 0);
-        rig.acquire(1, 1001, 7, 2, 0, "billing");
-        rig.message(1, 1001, rig.commands().changeLimits(change(9, 1, 0)));
-        final List<byte[]> snapshot = rig.snapshot();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.acquire(1, 1001, 7, 1, 0);
+        fixture.acquire(1, 1001, 7, 2, 0, "billing");
+        fixture.message(1, 1001, fixture.commands().changeLimits(change(9, 1, 0)));
+        final List<byte[]> snapshot = fixture.snapshot();
 
-        final ServiceRig copy = new ServiceRig().startFrom(snapshot, rig.logPosition());
+        final ServiceFixture copy = new ServiceFixture().startFrom(snapshot, fixture.logPosition());
         assertArrayEquals(snapshot.toArray(), copy.snapshot().toArray());
         copy.knows(1);
         copy.acquire(1, 1002, 7, 3, 0, "fresh");
@@ -70,8 +70,8 @@ class LimitServiceTest {
                         "1: Renewed client=7 token=1 seal=0"),
                 copy.takeSaid());
 
-        final ServiceRig other = new ServiceRig(1, ONE_LEASE);
-        assertThrows(IncompatibleNodeException.class, () -> other.startFrom(snapshot, rig.logPosition()));
+        final ServiceFixture other = new ServiceFixture(1, ONE_LEASE);
+        assertThrows(IncompatibleNodeException.class, () -> other.startFrom(snapshot, fixture.logPosition()));
     }
 
     private static LimitChange change(final long clientId, final long requestId, final long revision) {

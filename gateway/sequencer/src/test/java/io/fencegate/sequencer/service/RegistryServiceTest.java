@@ -29,62 +29,62 @@ class RegistryServiceTest {
     private static final long LEVEL_TIMER = (1L << 62) + FeatureLevel.JOURNAL_REGISTRY;
     private static final String MALFORMED = "1: MALFORMED client=7 token=0 holder=0 end=UNKNOWN";
 
-    private final ServiceRig rig = new ServiceRig().start();
+    private final ServiceFixture fixture = new ServiceFixture().start();
 
     @Test
     void belowItsFeatureLevelTheCommandsAreRefusedAsByAnOlderNodeAndSnapshotsLackIt() {
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.fire(LEVEL_TIMER - 1, 1000);
-        final int records = rig.snapshot().size();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.fire(LEVEL_TIMER - 1, 1000);
+        final int records = fixture.snapshot().size();
 
-        assertEquals(MALFORMED, send(rig, 1, change(CREATE, 0, 1, 5, "gw")));
-        assertEquals(MALFORMED, send(rig, 1, describe(0)));
+        assertEquals(MALFORMED, send(fixture, 1, change(CREATE, 0, 1, 5, "gw")));
+        assertEquals(MALFORMED, send(fixture, 1, describe(0)));
 
-        rig.fire(LEVEL_TIMER, 1000);
-        assertEquals("1: UNCHANGED [] complete=1 more=0", send(rig, 1, describe(0)));
-        assertEquals(records + 1, rig.snapshot().size());
+        fixture.fire(LEVEL_TIMER, 1000);
+        assertEquals("1: UNCHANGED [] complete=1 more=0", send(fixture, 1, describe(0)));
+        assertEquals(records + 1, fixture.snapshot().size());
     }
 
     @ParameterizedTest(name = "granted={0} term={1}")
     @CsvSource({"true, 1, UNPROVEN", "false, 1, CHANGED", "true, 0, CHANGED"})
     void tokensFromBeforeAnUpgradeMayHaveGoneToAGateway(
             final boolean hasGranted, final long term, final String outcome) {
-        rig.term(0, 1000);
-        rig.open(1, 1000);
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
         if (hasGranted) {
-            rig.acquire(1, 1000, 9, 1, 0);
+            fixture.acquire(1, 1000, 9, 1, 0);
         }
-        rig.term(term, 1000);
-        rig.fire(LEVEL_TIMER, 1000);
-        rig.acquire(1, 1000, 9, 2, 0, "later");
-        rig.term(term + 1, 1000);
-        rig.fire(LEVEL_TIMER, 1000);
+        fixture.term(term, 1000);
+        fixture.fire(LEVEL_TIMER, 1000);
+        fixture.acquire(1, 1000, 9, 2, 0, "later");
+        fixture.term(term + 1, 1000);
+        fixture.fire(LEVEL_TIMER, 1000);
 
         assertEquals(
                 "1: " + outcome,
-                send(restarted(rig), 1, change(CREATE, 0, 1, 5, "gw")).split(" \\[")[0]);
+                send(restarted(fixture), 1, change(CREATE, 0, 1, 5, "gw")).split(" \\[")[0]);
     }
 
     @Test
     void aRaisedTokenFloorShowsThatTheSequencerHasLostItsState() {
         enable(new byte[0]);
-        rig.message(1, 1000, rig.commands().raiseFloor(9, 1, Token.of(3, 1), 0, 0, ""));
+        fixture.message(1, 1000, fixture.commands().raiseFloor(9, 1, Token.of(3, 1), 0, 0, ""));
 
-        assertEquals("1: UNPROVEN [] complete=0 more=0", send(rig, 1, change(CREATE, 0, 1, 5, "gw")));
+        assertEquals("1: UNPROVEN [] complete=0 more=0", send(fixture, 1, change(CREATE, 0, 1, 5, "gw")));
     }
 
     @Test
     void onlyAnOperatorChangesOrListsIt() {
         enable(principal("root"));
-        rig.open(2, 1000, principal("alice"));
+        fixture.open(2, 1000, principal("alice"));
         final String notAllowed = "2: NOT_ALLOWED client=7 token=0 holder=0 end=UNKNOWN";
 
-        assertEquals(notAllowed, send(rig, 2, change(CREATE, 0, 1, 5, "gw")));
-        assertEquals("1: CHANGED [0/1=5@gw] complete=1 more=0", send(rig, 1, change(CREATE, 0, 1, 5, "gw")));
-        assertEquals("2: UNCHANGED [0/1=5@gw] complete=1 more=0", send(rig, 2, change(ADOPT, 0, 1, 5, "gw")));
-        assertEquals(notAllowed, send(rig, 2, change(RegistryAction.FORGET, 0, 1, 5, "gw")));
-        assertEquals(notAllowed, send(rig, 2, describe(0)));
+        assertEquals(notAllowed, send(fixture, 2, change(CREATE, 0, 1, 5, "gw")));
+        assertEquals("1: CHANGED [0/1=5@gw] complete=1 more=0", send(fixture, 1, change(CREATE, 0, 1, 5, "gw")));
+        assertEquals("2: UNCHANGED [0/1=5@gw] complete=1 more=0", send(fixture, 2, change(ADOPT, 0, 1, 5, "gw")));
+        assertEquals(notAllowed, send(fixture, 2, change(RegistryAction.FORGET, 0, 1, 5, "gw")));
+        assertEquals(notAllowed, send(fixture, 2, describe(0)));
     }
 
     @Test
@@ -93,15 +93,15 @@ class RegistryServiceTest {
         final int count = RegistryPublisher.ENTRIES_PER_PAGE_MAX + 1;
         final String location = "x".repeat(128);
         for (int index = 0; index < count; index++) {
-            send(rig, 1, change(CREATE, index, count, 5, location));
+            send(fixture, 1, change(CREATE, index, count, 5, location));
         }
 
-        assertTrue(send(rig, 1, describe(-1))
+        assertTrue(send(fixture, 1, describe(-1))
                 .endsWith((count - 2) + "/" + count + "=5@" + location + "] complete=1 more=1"));
         assertEquals(
                 "1: UNCHANGED [" + (count - 1) + "/" + count + "=5@" + location + "] complete=1 more=0",
-                send(rig, 1, describe(count - 1)));
-        assertEquals("1: UNCHANGED [] complete=1 more=0", send(rig, 1, describe(Integer.MAX_VALUE)));
+                send(fixture, 1, describe(count - 1)));
+        assertEquals("1: UNCHANGED [] complete=1 more=0", send(fixture, 1, describe(Integer.MAX_VALUE)));
     }
 
     @Test
@@ -119,7 +119,7 @@ class RegistryServiceTest {
                 change(CREATE, 0, 1, 5, "g\nw"),
                 Arrays.copyOf(valid, valid.length - 1),
                 Arrays.copyOf(valid, valid.length + 1))) {
-            assertEquals(MALFORMED, send(rig, 1, command));
+            assertEquals(MALFORMED, send(fixture, 1, command));
         }
     }
 
@@ -128,7 +128,7 @@ class RegistryServiceTest {
     void aNodeThatRestartsFromSnapshotsStaysEqualToOneThatDoesNot() {
         enable(new byte[0]);
         final SplittableRandom random = new SplittableRandom(41);
-        ServiceRig other = restarted(rig);
+        ServiceFixture other = restarted(fixture);
         for (int step = 0; step < 3000; step++) {
             final int count = 1 << random.nextInt(4);
             final byte[] command = change(
@@ -141,27 +141,27 @@ class RegistryServiceTest {
                 command[random.nextInt(command.length)] = (byte) random.nextInt();
             }
 
-            assertEquals(send(rig, 1, command), send(other, 1, command), "step=" + step);
+            assertEquals(send(fixture, 1, command), send(other, 1, command), "step=" + step);
             if (step % 10 == 0) {
                 other = restarted(other);
-                assertArrayEquals(rig.snapshot().toArray(), other.snapshot().toArray(), "step=" + step);
+                assertArrayEquals(fixture.snapshot().toArray(), other.snapshot().toArray(), "step=" + step);
             }
         }
     }
 
     private void enable(final byte[] principal) {
-        rig.term(0, 1000);
-        rig.fire(LEVEL_TIMER, 1000);
-        rig.open(1, 1000, principal);
+        fixture.term(0, 1000);
+        fixture.fire(LEVEL_TIMER, 1000);
+        fixture.open(1, 1000, principal);
     }
 
-    private static ServiceRig restarted(final ServiceRig node) {
-        final ServiceRig copy = new ServiceRig().startFrom(node.snapshot(), node.logPosition());
+    private static ServiceFixture restarted(final ServiceFixture node) {
+        final ServiceFixture copy = new ServiceFixture().startFrom(node.snapshot(), node.logPosition());
         copy.knows(1);
         return copy;
     }
 
-    private static String send(final ServiceRig node, final long sessionId, final byte[] command) {
+    private static String send(final ServiceFixture node, final long sessionId, final byte[] command) {
         node.takeSaid();
         node.bytes(sessionId, 1000, command);
         return String.join("; ", node.takeSaid());

@@ -27,56 +27,56 @@ class SequencerServiceTest {
 
     @Test
     void aWaiterIsToldWithoutAskingWhenTheTickFindsTheLeaseOver() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
 
-        rig.fire(1, 1099);
-        assertEquals(Map.of(2L, 1199L), rig.timers);
-        rig.fire(2, 2000);
+        fixture.fire(1, 1099);
+        assertEquals(Map.of(2L, 1199L), fixture.timers);
+        fixture.fire(2, 2000);
 
         assertEquals(
                 List.of(
                         "1: Granted client=7 request=1 token=1 remaining=1000",
                         "2: Queued client=8 place=1",
                         "2: Granted client=8 request=1 token=2 remaining=1000"),
-                rig.said);
+                fixture.said);
     }
 
     @Test
     void answersGoToTheSessionInWhichTheClientWasHeardLast() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
-        rig.open(3, 1020);
-        rig.acquire(3, 1030, BOB, 1, 5000);
-        rig.close(2, 1040);
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
+        fixture.open(3, 1020);
+        fixture.acquire(3, 1030, BOB, 1, 5000);
+        fixture.close(2, 1040);
 
-        rig.release(1, 1050, ANN, 2, TOKEN_1);
+        fixture.release(1, 1050, ANN, 2, TOKEN_1);
 
-        assertEquals("1: Released", rig.said.get(3));
-        assertEquals("3: Granted client=8 request=1 token=2 remaining=1000", rig.said.get(4));
-        assertEquals(0, rig.counters.egressFailures());
+        assertEquals("1: Released", fixture.said.get(3));
+        assertEquals("3: Granted client=8 request=1 token=2 remaining=1000", fixture.said.get(4));
+        assertEquals(0, fixture.counters.egressFailures());
     }
 
     @Test
     void aWaiterWithoutASessionIsCountedAndHearsItsGrantWhenItAsksAgain() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
-        rig.close(2, 1020);
-        rig.release(1, 1030, ANN, 2, TOKEN_1);
-        assertEquals(1, rig.counters.egressFailures());
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
+        fixture.close(2, 1020);
+        fixture.release(1, 1030, ANN, 2, TOKEN_1);
+        assertEquals(1, fixture.counters.egressFailures());
 
-        rig.open(4, 1040);
-        rig.acquire(4, 1050, BOB, 1, 5000);
+        fixture.open(4, 1040);
+        fixture.acquire(4, 1050, BOB, 1, 5000);
 
-        assertEquals("4: Granted client=8 request=1 token=2 remaining=980", rig.said.get(3));
+        assertEquals("4: Granted client=8 request=1 token=2 remaining=980", fixture.said.get(3));
     }
 
     @Test
     void aNodeThatCanSendNothingArrivesAtTheSameState() {
-        final ServiceRig leader = annHoldsAndBobWaits(new ServiceRig());
-        final ServiceRig mute = annHoldsAndBobWaits(new ServiceRig(Publication.BACK_PRESSURED));
-        for (final ServiceRig rig : List.of(leader, mute)) {
-            rig.message(1, 1020, 3);
-            rig.fire(1, 1100);
-            rig.fire(2, 2200);
-            rig.release(2, 2210, BOB, 2, TOKEN_2);
+        final ServiceFixture leader = annHoldsAndBobWaits(new ServiceFixture());
+        final ServiceFixture mute = annHoldsAndBobWaits(new ServiceFixture(Publication.BACK_PRESSURED));
+        for (final ServiceFixture fixture : List.of(leader, mute)) {
+            fixture.message(1, 1020, 3);
+            fixture.fire(1, 1100);
+            fixture.fire(2, 2200);
+            fixture.release(2, 2210, BOB, 2, TOKEN_2);
         }
 
         assertEquals(0, leader.counters.egressFailures());
@@ -88,19 +88,19 @@ class SequencerServiceTest {
 
     @Test
     void aNodeStartedFromASnapshotGoesOnLikeTheOneThatTookIt() {
-        final ServiceRig first = annHoldsAndBobWaits(new ServiceRig());
-        final ServiceRig second = new ServiceRig().startFrom(first.snapshot(), first.logPosition());
+        final ServiceFixture first = annHoldsAndBobWaits(new ServiceFixture());
+        final ServiceFixture second = new ServiceFixture().startFrom(first.snapshot(), first.logPosition());
         assertSame(first.snapshot(), second.snapshot());
         second.knows(1);
         second.knows(2);
         first.said.clear();
 
-        for (final ServiceRig rig : List.of(first, second)) {
-            rig.fire(1, 1900);
-            rig.term(3, 9_000_000);
-            rig.release(1, 9_000_050, ANN, 2, TOKEN_1);
-            rig.acquire(1, 9_000_060, ANN, 1, 0);
-            rig.acquire(2, 9_000_070, BOB, 1, 5000);
+        for (final ServiceFixture fixture : List.of(first, second)) {
+            fixture.fire(1, 1900);
+            fixture.term(3, 9_000_000);
+            fixture.release(1, 9_000_050, ANN, 2, TOKEN_1);
+            fixture.acquire(1, 9_000_060, ANN, 1, 0);
+            fixture.acquire(2, 9_000_070, BOB, 1, 5000);
         }
 
         assertEquals(
@@ -116,109 +116,110 @@ class SequencerServiceTest {
 
     @Test
     void timeWithoutALeaderExpiresNothing() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
 
-        rig.term(1, 3_600_000);
-        rig.fire(2, 3_600_980);
-        assertEquals(2, rig.said.size(), rig.said::toString);
-        rig.fire(3, 3_600_995);
+        fixture.term(1, 3_600_000);
+        fixture.fire(2, 3_600_980);
+        assertEquals(2, fixture.said.size(), fixture.said::toString);
+        fixture.fire(3, 3_600_995);
 
-        assertEquals("2: Granted client=8 request=1 token=" + Token.of(1, 1) + " remaining=1000", rig.said.get(2));
+        assertEquals("2: Granted client=8 request=1 token=" + Token.of(1, 1) + " remaining=1000", fixture.said.get(2));
     }
 
     @Test
     void aTimerThatALeaderLeftBehindIsIgnored() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
-        rig.term(1, 1020);
-        assertEquals(Map.of(1L, 1100L, 2L, 1120L), rig.timers);
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
+        fixture.term(1, 1020);
+        assertEquals(Map.of(1L, 1100L, 2L, 1120L), fixture.timers);
 
-        rig.fire(1, 3000);
-        assertEquals(2, rig.said.size(), rig.said::toString);
-        assertEquals(Map.of(2L, 1120L), rig.timers);
+        fixture.fire(1, 3000);
+        assertEquals(2, fixture.said.size(), fixture.said::toString);
+        assertEquals(Map.of(2L, 1120L), fixture.timers);
 
-        rig.fire(2, 3001);
-        assertEquals(3, rig.said.size(), rig.said::toString);
-        assertEquals(Map.of(3L, 3101L), rig.timers);
+        fixture.fire(2, 3001);
+        assertEquals(3, fixture.said.size(), fixture.said::toString);
+        assertEquals(Map.of(3L, 3101L), fixture.timers);
     }
 
     @Test
     void nothingTicksWhileNothingCanExpire() {
-        final ServiceRig rig = new ServiceRig().start();
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.message(1, 1000, 4);
-        assertEquals(Map.of(), rig.timers);
+        final ServiceFixture fixture = new ServiceFixture().start();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.message(1, 1000, 4);
+        assertEquals(Map.of(), fixture.timers);
 
-        rig.acquire(1, 1000, ANN, 1, 0);
-        assertEquals(Map.of(1L, 1100L), rig.timers);
-        rig.release(1, 1010, ANN, 2, TOKEN_1);
-        rig.fire(1, 1100);
+        fixture.acquire(1, 1000, ANN, 1, 0);
+        assertEquals(Map.of(1L, 1100L), fixture.timers);
+        fixture.release(1, 1010, ANN, 2, TOKEN_1);
+        fixture.fire(1, 1100);
 
-        assertEquals(Map.of(), rig.timers);
+        assertEquals(Map.of(), fixture.timers);
     }
 
     @Test
     void aPageLooksAtAThousandLeasesThatAreOverAndSaysWhereToGoOn() {
-        final ServiceRig rig = new ServiceRig(1, new LeaseLimits(2000, 10, 50, 20, 5, 4, 8, 60_000)).start();
-        rig.term(0, 1000);
-        rig.open(1, 1000);
+        final ServiceFixture fixture =
+                new ServiceFixture(1, new LeaseLimits(2000, 10, 50, 20, 5, 4, 8, 60_000)).start();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
         for (int i = 1000; i < 2200; i++) {
-            rig.acquire(1, 1000, ANN, i, 0, "r" + i);
+            fixture.acquire(1, 1000, ANN, i, 0, "r" + i);
         }
-        rig.acquire(1, 1999, ANN, 3000, 0, "s");
-        rig.takeSaid();
+        fixture.acquire(1, 1999, ANN, 3000, 0, "s");
+        fixture.takeSaid();
 
-        rig.list(1, 2000, ANN, 3001, "");
-        rig.message(1, 2000, rig.commands().list(ANN, 3002, "", "r1999"));
+        fixture.list(1, 2000, ANN, 3001, "");
+        fixture.message(1, 2000, fixture.commands().list(ANN, 3002, "", "r1999"));
 
-        assertEquals(List.of("1: Leases [] more=1 last=r1999", "1: Leases [s] more=0 last="), rig.takeSaid());
+        assertEquals(List.of("1: Leases [] more=1 last=r1999", "1: Leases [s] more=0 last="), fixture.takeSaid());
     }
 
     @Test
     void aSnapshotOfOtherLimitsOrAnotherPositionIsRefused() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
-        final List<byte[]> snapshot = rig.snapshot();
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
+        final List<byte[]> snapshot = fixture.snapshot();
 
         final SnapshotException moved = assertThrows(
-                SnapshotException.class, () -> new ServiceRig().startFrom(snapshot, rig.logPosition() + 32));
+                SnapshotException.class, () -> new ServiceFixture().startFrom(snapshot, fixture.logPosition() + 32));
         assertTrue(moved.getMessage().contains("unexpected log position"), moved::getMessage);
 
         final LeaseLimits others = new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000);
         final IncompatibleNodeException changed = assertThrows(
                 IncompatibleNodeException.class,
-                () -> new ServiceRig(1, others).startFrom(snapshot, rig.logPosition()));
+                () -> new ServiceFixture(1, others).startFrom(snapshot, fixture.logPosition()));
         assertEquals(Mismatch.CONFIGURATION, changed.mismatch());
         assertTrue(changed.getMessage().contains("answersPerClient=9"), changed::getMessage);
     }
 
     @Test
     void aLogInAnotherTimeUnitIsAnImpossibleState() {
-        final ServiceRig rig = new ServiceRig().start();
+        final ServiceFixture fixture = new ServiceFixture().start();
 
         assertThrows(
                 IllegalStateException.class,
-                () -> rig.service.onNewLeadershipTermEvent(0, 64, 1, 0, 0, 0, TimeUnit.NANOSECONDS, 1));
+                () -> fixture.service.onNewLeadershipTermEvent(0, 64, 1, 0, 0, 0, TimeUnit.NANOSECONDS, 1));
     }
 
     @Test
     void whatWasAppliedIsCounted() {
-        final ServiceRig rig = annHoldsAndBobWaits(new ServiceRig());
-        final long before = rig.counters.positionApplied();
+        final ServiceFixture fixture = annHoldsAndBobWaits(new ServiceFixture());
+        final long before = fixture.counters.positionApplied();
 
-        rig.fire(1, 1100);
+        fixture.fire(1, 1100);
 
-        assertEquals(rig.logPosition(), rig.counters.positionApplied());
-        assertNotEquals(before, rig.counters.positionApplied());
+        assertEquals(fixture.logPosition(), fixture.counters.positionApplied());
+        assertNotEquals(before, fixture.counters.positionApplied());
     }
 
-    private static ServiceRig annHoldsAndBobWaits(final ServiceRig rig) {
-        rig.start();
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.open(2, 1000);
-        rig.acquire(1, 1000, ANN, 1, 0);
-        rig.acquire(2, 1010, BOB, 1, 5000);
-        return rig;
+    private static ServiceFixture annHoldsAndBobWaits(final ServiceFixture fixture) {
+        fixture.start();
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.open(2, 1000);
+        fixture.acquire(1, 1000, ANN, 1, 0);
+        fixture.acquire(2, 1010, BOB, 1, 5000);
+        return fixture;
     }
 
     private static void assertSame(final List<byte[]> expected, final List<byte[]> actual) {

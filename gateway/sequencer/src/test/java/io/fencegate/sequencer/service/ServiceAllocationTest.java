@@ -53,7 +53,7 @@ final class ServiceAllocationTest {
     private static final LeaseLimits LIMITS = new LeaseLimits(16, 4, 8, 32, 4, 4, 8, 10_000);
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final RigCluster cluster = new RigCluster();
+    private final StubCluster cluster = new StubCluster();
     private final SequencerCounters counters = new SequencerCounters();
     private final FailStopService service = new FailStopService(
             new SequencerService(

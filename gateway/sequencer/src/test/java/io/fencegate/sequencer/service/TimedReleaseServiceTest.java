@@ -18,14 +18,14 @@ class TimedReleaseServiceTest {
     private static final long LEVEL_TIMER = (1L << 62) + FeatureLevel.TIMED_RELEASE;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
-    private ServiceRig rig = new ServiceRig().start();
+    private ServiceFixture fixture = new ServiceFixture().start();
 
     @BeforeEach
     void acquire() {
-        rig.term(0, 1000);
-        rig.open(1, 1000);
-        rig.fire(LEVEL_TIMER - 1, 1000);
-        rig.acquire(1, 1000, 7, 1, 0);
+        fixture.term(0, 1000);
+        fixture.open(1, 1000);
+        fixture.fire(LEVEL_TIMER - 1, 1000);
+        fixture.acquire(1, 1000, 7, 1, 0);
     }
 
     @Test
@@ -34,46 +34,46 @@ class TimedReleaseServiceTest {
         assertEquals(malformed, releaseLater(1000, 300));
         assertEquals(malformed, lastEnd(1000));
 
-        rig.renew(1, 1000, 7, 3, 1);
+        fixture.renew(1, 1000, 7, 3, 1);
         assertTrue(said().startsWith("1: Renewed"));
     }
 
     @Test
     void aSnapshotAndANewLeaderKeepTheEnd() {
-        rig.fire(LEVEL_TIMER, 1000);
+        fixture.fire(LEVEL_TIMER, 1000);
         assertEquals("1: Released", releaseLater(1100, 300));
         restart();
-        rig.term(1, 50_000);
+        fixture.term(1, 50_000);
 
-        rig.renew(1, 50_299, 7, 3, 1);
+        fixture.renew(1, 50_299, 7, 3, 1);
         assertEquals("1: LEASE_LOST client=7 token=1 holder=7 end=RELEASED", said());
-        rig.acquire(1, 50_300, 7, 4, 0);
+        fixture.acquire(1, 50_300, 7, 4, 0);
         assertEquals("1: Granted client=7 request=4 token=1099511627777 remaining=1000", said());
     }
 
     @Test
     void theTimeSinceAnEndIncludesQuietSpellsAndElections() {
-        rig.fire(LEVEL_TIMER, 1000);
+        fixture.fire(LEVEL_TIMER, 1000);
         releaseLater(1100, 300);
         assertEquals("1: LastEnd ago=50 exact=1", lastEnd(1450));
         assertEquals("1: LastEnd ago=30000 exact=1", lastEnd(31_400));
-        rig.term(1, 61_400);
+        fixture.term(1, 61_400);
         assertEquals("1: LastEnd ago=60000 exact=1", lastEnd(61_400));
         assertEquals("1: LastEnd ago=0 exact=0", lastEnd(500));
     }
 
     @Test
     void aPlainReleaseOrASnapshotGivesOnlyABound() {
-        rig.fire(LEVEL_TIMER, 1000);
-        rig.release(1, 1100, 7, 2, 1);
+        fixture.fire(LEVEL_TIMER, 1000);
+        fixture.release(1, 1100, 7, 2, 1);
         assertEquals("1: LastEnd ago=200 exact=0", lastEnd(1300));
         restart();
         assertEquals("1: LastEnd ago=50 exact=0", lastEnd(1350));
     }
 
     private void restart() {
-        rig = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
-        rig.knows(1);
+        fixture = new ServiceFixture().startFrom(fixture.snapshot(), fixture.logPosition());
+        fixture.knows(1);
     }
 
     private String releaseLater(final long timestamp, final long delayMs) {
@@ -102,12 +102,12 @@ class TimedReleaseServiceTest {
 
     private String send(final long timestamp, final int length) {
         SchemaHistory.COMMANDS.stamp(buffer);
-        rig.takeSaid();
-        rig.bytes(1, timestamp, Arrays.copyOf(buffer.byteArray(), MessageHeaderEncoder.ENCODED_LENGTH + length));
+        fixture.takeSaid();
+        fixture.bytes(1, timestamp, Arrays.copyOf(buffer.byteArray(), MessageHeaderEncoder.ENCODED_LENGTH + length));
         return said();
     }
 
     private String said() {
-        return String.join("; ", rig.takeSaid());
+        return String.join("; ", fixture.takeSaid());
     }
 }

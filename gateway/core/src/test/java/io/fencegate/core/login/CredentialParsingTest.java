@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A book of credentials is read whole or refused with the number of its line, and never tells what it holds. */
-class CredentialBookTest {
+class CredentialParsingTest {
     private static final Principal ALICE = new Principal("alice");
     private static final Principal BOB = new Principal("bob");
     private static final LoginVerifier VERIFIER = verifier("secret");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What three nodes do for themselves: snapshots, purges, copies of the log; and who may vote. */
 @Tag("system")
-class UpkeepClusterTest {
+class MaintenanceClusterTest {
     private static final long ANN = 0xA000_0000_0000_0001L;
     private static final long BOB = 0xB000_0000_0000_0002L;
     private static final long TTL_MS = 600_000;

@@ -51,7 +51,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A sequencer's service without a cluster: the log is spoken to it by hand, and time is moved by hand. */
-final class ServiceRig {
+final class ServiceFixture {
     static final LeaseLimits LIMITS = new LeaseLimits(100, 10, 50, 20, 5, 4, 8, 60_000);
     static final long TICK_MS = 100;
 
@@ -59,7 +59,7 @@ final class ServiceRig {
     final SequencerService service;
     final List<String> said = new ArrayList<>();
 
-    private final RigCluster cluster = new RigCluster();
+    private final StubCluster cluster = new StubCluster();
     final Map<Long, Long> timers = cluster.timers;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
@@ -67,48 +67,48 @@ final class ServiceRig {
     private final long offerResult;
 
     /** A node whose sessions take every answer. */
-    ServiceRig() {
+    ServiceFixture() {
         this(1);
     }
 
     /** A node whose sessions answer every offer so. */
-    ServiceRig(final long offerResult) {
+    ServiceFixture(final long offerResult) {
         this(offerResult, LIMITS);
     }
 
     /** A node with limits of its own. */
-    ServiceRig(final long offerResult, final LeaseLimits limits) {
+    ServiceFixture(final long offerResult, final LeaseLimits limits) {
         this(offerResult, new BootstrapConfig(1, TICK_MS, limits));
     }
 
     /** A node with a charter of its own. */
-    ServiceRig(final long offerResult, final BootstrapConfig charter) {
+    ServiceFixture(final long offerResult, final BootstrapConfig charter) {
         this(offerResult, charter, SealKey.Source.of());
     }
 
     /** A node with keys of its own. */
-    ServiceRig(final SealKey.Source keyFile) {
+    ServiceFixture(final SealKey.Source keyFile) {
         this(1, new BootstrapConfig(1, TICK_MS, LIMITS), keyFile);
     }
 
-    private ServiceRig(final long offerResult, final BootstrapConfig charter, final SealKey.Source keyFile) {
+    private ServiceFixture(final long offerResult, final BootstrapConfig charter, final SealKey.Source keyFile) {
         this.offerResult = offerResult;
         service = new SequencerService(charter, keyFile, counters, new CounterMirror(0, 20, counters));
     }
 
-    ServiceRig start() {
+    ServiceFixture start() {
         service.onStart(cluster, null);
         return this;
     }
 
     /** Starts where the log is so long. */
-    ServiceRig startAt(final long position) {
+    ServiceFixture startAt(final long position) {
         cluster.logPosition = position;
         return start();
     }
 
     /** Starts from the snapshot of another node. */
-    ServiceRig startFrom(final List<byte[]> snapshot, final long position) {
+    ServiceFixture startFrom(final List<byte[]> snapshot, final long position) {
         if (!load(snapshot, position)) {
             throw new AssertionError("not whole");
         }

@@ -15,7 +15,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.IdleStrategy;
 
 /** What a service may know of its cluster: sessions, timers, and the position in the log. Allocates nothing. */
-final class RigCluster implements Cluster {
+final class StubCluster implements Cluster {
     /** Deadlines by the timers' ids. */
     final Long2LongHashMap timers = new Long2LongHashMap(Long.MIN_VALUE);
 
