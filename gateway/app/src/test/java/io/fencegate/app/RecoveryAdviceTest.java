@@ -185,7 +185,7 @@ class RecoveryAdviceTest {
     @Test
     void backupsAndTheSealKeyRestoreAllOfUp() throws Exception {
         final String up = "up --nodes 1 --partitions 2";
-        final Spawned lost = ready(start("d", up));
+        final Spawned backedUp = ready(start("d", up));
         acquireAndWrite("d");
         for (final String partition : List.of("partition0", "partition1")) {
             assertEquals(
@@ -193,6 +193,9 @@ class RecoveryAdviceTest {
                     InProcess.run("backup", path("d/" + partition), path("backups/" + partition))
                             .exitCode());
         }
+        // The lost tokens are of a later term than any in the backups.
+        stop(backedUp);
+        final Spawned lost = ready(start("d", up));
         final String old = acquireAndWrite("d");
         fence("d", old);
         stop(lost);
@@ -200,6 +203,7 @@ class RecoveryAdviceTest {
         final String first = "restore " + path("backups/partition0");
         assertTrue(run(2, "new/partition0", first).err().contains("put its key back as " + path("new/seal.key")));
         shell("install -D -m 600 d/seal.key new/seal.key");
+        assertTrue(run(2, "new/partition1", first).err().contains("belongs to another partition"));
         assertTrue(run(0, "new/partition0", first).err().contains("floor is an estimate"));
         final Spawned early = start("new", up);
         assertEquals(2, early.awaitExit(), early.err());
