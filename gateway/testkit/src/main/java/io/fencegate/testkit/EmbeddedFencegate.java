@@ -34,6 +34,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
     private static final int MEMBERS = 3;
 
     private final List<FencegateConnection> connections = new ArrayList<>();
+    private final List<Grant> pendingFences = new ArrayList<>();
     private final Path directory;
     private final EmbeddedDeployment servers;
     private boolean isClosed;
@@ -145,6 +146,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /**
      * Ends a lease now, by revoking it, and fences its holder. The holder finds out at its next write or renewal.
+     * A stopped gateway gets the fence when it is started.
      *
      * @param name the lock, election or resource
      * @throws IllegalStateException if nobody holds it
@@ -155,13 +157,32 @@ public final class EmbeddedFencegate implements AutoCloseable {
             if (!operator.describe(name).isHeld()) {
                 throw new IllegalStateException("Cannot expire the lease on " + name + ": nobody holds it.");
             }
-            final Grant fence = operator.revoke(name).grant();
+            pendingFences.add(operator.revoke(name).grant());
             if (servers.gateway().isRunning()) {
-                operator.open(fence).close();
+                raisePendingFences(operator);
             }
-        } catch (final StaleTokenException ignored) {
-            // The next holder has already raised the fence.
         }
+    }
+
+    private void raisePendingFences(final FencegateClient operator) {
+        while (!pendingFences.isEmpty()) {
+            try {
+                operator.open(pendingFences.remove(0)).close();
+            } catch (final StaleTokenException ignored) {
+                // The next holder has already raised the fence.
+            }
+        }
+    }
+
+    private void startAndFence(final Runnable start) {
+        deferInterrupt(() -> {
+            start.run();
+            if (!pendingFences.isEmpty()) {
+                try (FencegateClient operator = FencegateClient.connect(clientConfig())) {
+                    raisePendingFences(operator);
+                }
+            }
+        });
     }
 
     /** Stops the gateway, or all its members, and keeps the journal. */
@@ -182,7 +203,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
     /** Starts the gateway, or those of its members that are stopped, and waits until it is ready. */
     public synchronized void startGateway() {
         checkOpen();
-        deferInterrupt(servers.gateway()::start);
+        startAndFence(servers.gateway()::start);
     }
 
     /**
@@ -193,7 +214,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
      */
     public synchronized void restartGateway(final long floor) {
         checkOpen();
-        deferInterrupt(() -> servers.gateway().restart(new Floor(floor)));
+        startAndFence(() -> servers.gateway().restart(new Floor(floor)));
     }
 
     /** Stops all sequencer nodes and keeps their logs. */

@@ -10,6 +10,7 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.testsupport.Jvm;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,21 @@ class EmbeddedFencegateTest {
     void aGatewayForExternalTokensHasNoSequencerToRestart() {
         try (EmbeddedFencegate kit = EmbeddedFencegate.startExternal(Issuer.Kind.ETCD)) {
             assertThrows(IllegalStateException.class, kit::restartSequencer);
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void aLeaseThatExpiresDuringAGatewayOutageIsFencedAtItsEnd() throws Exception {
+        try (EmbeddedFencegate kit = EmbeddedFencegate.start();
+                FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=60s");
+                HeldLock held = gate.lock("orders", Duration.ofHours(1)).acquire()) {
+            kit.stopGateway();
+            kit.expireLease("orders");
+            kit.startGateway();
+
+            assertThrows(FencegateException.class, () -> held.write(new byte[1]));
+            assertTrue(gate.read("orders").isEmpty());
         }
     }
 
