@@ -21,8 +21,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.LangUtil;
 
 /**
  * A real sequencer and gateway inside the test's JVM, in a temporary directory and on free loopback ports.
@@ -41,7 +45,12 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     private EmbeddedFencegate(final int nodes, final int gateways, final IssuerRule issuer) throws IOException {
         directory = Files.createTempDirectory("fencegate-");
-        servers = new EmbeddedDeployment(directory, nodes, gateways, issuer);
+        try {
+            servers = new EmbeddedDeployment(directory, nodes, gateways, issuer);
+        } catch (final RuntimeException failure) {
+            IoUtil.delete(directory.toFile(), true);
+            throw failure;
+        }
         try {
             servers.start();
         } catch (final Throwable failure) {
@@ -94,11 +103,16 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     private static EmbeddedFencegate start(final int nodes, final int gateways, final IssuerRule issuer) {
         JvmSetup.apply();
+        return onOwnThread(() -> startWithRetries(nodes, gateways, issuer));
+    }
+
+    private static EmbeddedFencegate startWithRetries(final int nodes, final int gateways, final IssuerRule issuer) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return new EmbeddedFencegate(nodes, gateways, issuer);
             } catch (final IOException unwritable) {
-                throw new UncheckedIOException("Cannot write to java.io.tmpdir", unwritable);
+                throw new UncheckedIOException(
+                        "Cannot write to java.io.tmpdir: " + System.getProperty("java.io.tmpdir"), unwritable);
             } catch (final AeronException | IllegalStateException failure) {
                 // Another process can take a port between its choice and its use.
                 if (attempt == START_ATTEMPTS) {
@@ -252,15 +266,21 @@ public final class EmbeddedFencegate implements AutoCloseable {
         }
     }
 
-    /** Clears the interrupt status during the action. It would close any file that a server syncs on this thread. */
     private static void deferInterrupt(final Runnable action) {
-        final boolean wasInterrupted = Thread.interrupted();
-        try {
+        onOwnThread(() -> {
             action.run();
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
+            return null;
+        });
+    }
+
+    /** An interrupt of the caller, as by a test's timeout, would close any file that a server uses on its thread. */
+    private static <T> T onOwnThread(final Supplier<T> action) {
+        try {
+            return CompletableFuture.supplyAsync(action, task -> new Thread(task, "fencegate-testkit").start())
+                    .join();
+        } catch (final CompletionException failed) {
+            LangUtil.rethrowUnchecked(failed.getCause());
+            throw failed;
         }
     }
 

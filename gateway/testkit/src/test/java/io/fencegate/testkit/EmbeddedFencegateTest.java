@@ -85,6 +85,16 @@ class EmbeddedFencegateTest {
     }
 
     @Test
+    @Tag("system")
+    void anInterruptedThreadStartsAnInstance() {
+        Thread.currentThread().interrupt();
+        try (EmbeddedFencegate kit = EmbeddedFencegate.start()) {
+            assertTrue(Thread.interrupted());
+            assertTrue(kit.connect().read("orders").isEmpty());
+        }
+    }
+
+    @Test
     void everyEntryPointNamesAMissingFlag() throws Exception {
         final Process process = new ProcessBuilder(Jvm.JAVA, "-cp", Jvm.CLASS_PATH, WithoutFlag.class.getName())
                 .redirectErrorStream(true)
