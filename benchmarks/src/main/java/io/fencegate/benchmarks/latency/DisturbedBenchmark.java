@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.latency;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
 import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
@@ -103,7 +103,7 @@ public final class DisturbedBenchmark implements Benchmark {
                         : run.idling();
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+                InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
             scratch.include(driver.directory());
             final SystemConfig config =
                     SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength() * fewer(idling), idling);
@@ -126,8 +126,8 @@ public final class DisturbedBenchmark implements Benchmark {
             final Run run, final Idling idling, final Case changes, final long segmentLength) throws Exception {
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.launch(Transport.IPC);
-                LatencyDriver steadyDriver = LatencyDriver.launch(Transport.IPC)) {
+                InProcessDriver driver = InProcessDriver.launch(Transport.IPC);
+                InProcessDriver steadyDriver = InProcessDriver.launch(Transport.IPC)) {
             scratch.include(driver.directory());
             scratch.include(steadyDriver.directory());
             final int length = changes.messageLength() * fewer(idling);

@@ -4,8 +4,8 @@ import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
 import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -45,9 +45,9 @@ public final class LoadRun {
     public List<Measure> measure(final Load load, final List<Long> rates) {
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = load.writers() > WRITERS_TOUCHED_MAX
-                        ? LatencyDriver.sparse(load.transport())
-                        : LatencyDriver.launch(load.transport())) {
+                InProcessDriver driver = load.writers() > WRITERS_TOUCHED_MAX
+                        ? InProcessDriver.sparse(load.transport())
+                        : InProcessDriver.launch(load.transport())) {
             scratch.include(driver.directory());
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), load.messageLength(), run.idling())
                     .withWriters(load.writers(), load.durability());

@@ -2,8 +2,8 @@ package io.fencegate.benchmarks.latency;
 
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
 import io.fencegate.benchmarks.latency.system.PackagedWriter;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;

@@ -2,11 +2,11 @@ package io.fencegate.benchmarks.latency;
 
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
 import io.fencegate.benchmarks.latency.system.EchoBaseline;
 import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
@@ -30,7 +30,7 @@ import org.HdrHistogram.Histogram;
  * {@link EchoBaseline}. Over IPC it also counts allocation.
  *
  * <p>Two threads work in a block: the client and the server of the measured system. The other system's server sleeps
- * behind a gate. Both use the same {@link LatencyDriver}, idle strategy and directory, and check their responses. In
+ * behind a gate. Both use the same {@link InProcessDriver}, idle strategy and directory, and check their responses. In
  * both, a new journal page is paid for by the message that needs it.
  *
  * <p>Allocation is counted on exactly these two threads, from the wake-up to the last response of each counted block.
@@ -72,7 +72,7 @@ public final class RoundTripBenchmark implements Benchmark {
     public List<Measure> run(final Run run) throws Exception {
         run.reportProgress("starting");
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.launch(transport)) {
+                InProcessDriver driver = InProcessDriver.launch(transport)) {
             scratch.include(driver.directory());
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), MESSAGE_LENGTH, run.idling());
             try (EchoBaseline baseline = new EchoBaseline(config);

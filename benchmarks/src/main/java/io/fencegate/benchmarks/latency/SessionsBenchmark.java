@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.latency;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.benchmarks.latency.system.IdleSessions;
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
-import io.fencegate.benchmarks.latency.system.SystemConfig;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
@@ -62,8 +62,8 @@ public final class SessionsBenchmark implements Benchmark {
                 TIMEOUT_NS,
                 defaults.refusalsPerSecond());
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.sparse(Transport.IPC);
-                LatencyDriver other = LatencyDriver.sparse(Transport.IPC)) {
+                InProcessDriver driver = InProcessDriver.sparse(Transport.IPC);
+                InProcessDriver other = InProcessDriver.sparse(Transport.IPC)) {
             scratch.include(driver.directory());
             scratch.include(other.directory());
             final SystemConfig many = SystemConfig.of(
@@ -86,7 +86,7 @@ public final class SessionsBenchmark implements Benchmark {
             final Run run,
             final GatewayUnderTest beside,
             final GatewayUnderTest alone,
-            final LatencyDriver driver,
+            final InProcessDriver driver,
             final int count,
             final Goal goal)
             throws Exception {

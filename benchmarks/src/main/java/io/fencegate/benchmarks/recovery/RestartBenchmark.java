@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.recovery;
 
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -44,7 +44,7 @@ public final class RestartBenchmark implements Benchmark {
     private static Measure manyResources(final Run run, final int resources) throws Exception {
         final String what = String.format("start to first answer, %,d live resources: time", resources);
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+                InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
             scratch.include(driver.directory());
             run.reportProgress("writing a journal of many resources");
             final FilledJournal journal =
@@ -78,7 +78,7 @@ public final class RestartBenchmark implements Benchmark {
                 "start to first answer, %,d records against %,d, %,d live resources: time",
                 lengths.longest(), lengths.shortest(), RESOURCES);
         try (Scratch scratch = run.scratch();
-                LatencyDriver driver = LatencyDriver.launch(Transport.IPC)) {
+                InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
             scratch.include(driver.directory());
             run.reportProgress("writing two journals");
             final FilledJournal shortest = FilledJournal.fill(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.benchmarks.latency.system.LatencyDriver;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -66,7 +66,7 @@ class ReplayTest {
     void aRestartThatTellsAnotherSequenceIsAWrongAnswer() throws IOException {
         final FilledJournal journal = fill();
         final FilledJournal longer = new FilledJournal(journal.directory(), RESOURCES, journal.writesPerResource() + 1);
-        try (LatencyDriver driver = LatencyDriver.sparse(Transport.IPC)) {
+        try (InProcessDriver driver = InProcessDriver.sparse(Transport.IPC)) {
             final GatewayStart start = new GatewayStart(driver.aeronDirectory(), longer);
             final Exception wrong = assertThrows(WrongResponseException.class, start::call);
             assertTrue(wrong.getMessage().contains("sequenceLast=100 written=101"), wrong::getMessage);

@@ -3,9 +3,11 @@ package io.fencegate.benchmarks.latency.system;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
 import io.fencegate.benchmarks.local.FreeEndpoints;
 import io.fencegate.benchmarks.local.GatedIdleStrategy;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.peers.server.EchoServer;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
@@ -26,7 +28,7 @@ public final class EchoBaseline implements SystemUnderTest {
     public static final String THREAD_NAME = "floor-echo";
 
     private final GatedIdleStrategy gate;
-    private final LatencyDriver driver;
+    private final InProcessDriver driver;
     private final Aeron aeron;
     private volatile Throwable failure;
     private PingClient client;

@@ -1,8 +1,9 @@
 package io.fencegate.benchmarks.latency.system;
 
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
 import io.fencegate.benchmarks.local.FreeEndpoints;
 import io.fencegate.benchmarks.local.InProcessGateway;
+import io.fencegate.benchmarks.local.SystemConfig;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.ClientConfig;

@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency.system;
 
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.client.FencegateClient;

@@ -7,7 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.fencegate.benchmarks.latency.loop.SystemUnderTest;
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.peers.server.EchoServer;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;

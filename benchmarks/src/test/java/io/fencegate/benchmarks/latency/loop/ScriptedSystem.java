@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.latency.loop;
 
+import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

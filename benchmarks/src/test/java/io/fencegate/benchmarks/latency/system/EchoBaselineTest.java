@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
+import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.journal.JournalReader;
@@ -32,7 +34,7 @@ class EchoBaselineTest {
     @EnumSource(Transport.class)
     void everyMessageIsAnsweredAndAppended(final Transport transport) {
         final ClosedLoop loop = new ClosedLoop(Idling.YIELD.strategy(), () -> false);
-        try (LatencyDriver driver = LatencyDriver.launch(transport)) {
+        try (InProcessDriver driver = InProcessDriver.launch(transport)) {
             final SystemConfig config = SystemConfig.of(driver, directory, LENGTH, Idling.YIELD);
             try (EchoBaseline baseline = new EchoBaseline(config);
                     GatewayUnderTest gateway = new GatewayUnderTest(config)) {

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.latency.system;
+package io.fencegate.benchmarks.local;
 
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.journal.JournalConfig;
@@ -19,7 +19,7 @@ import java.nio.file.Path;
  * @param segmentLength of the gateway's journal, in bytes
  */
 public record SystemConfig(
-        LatencyDriver driver,
+        InProcessDriver driver,
         Path directory,
         int messageLength,
         Idling idling,
@@ -43,7 +43,7 @@ public record SystemConfig(
 
     /** Returns the configuration for one writer and {@code process} durability. */
     public static SystemConfig of(
-            final LatencyDriver driver, final Path directory, final int messageLength, final Idling idling) {
+            final InProcessDriver driver, final Path directory, final int messageLength, final Idling idling) {
         return new SystemConfig(
                 driver,
                 directory,

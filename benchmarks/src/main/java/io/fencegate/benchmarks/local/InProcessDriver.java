@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.latency.system;
+package io.fencegate.benchmarks.local;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
@@ -23,7 +23,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
  * <p>Unless it is {@link #sparse}, all term buffers have one length and are touched beforehand. Otherwise the first
  * pass through them would measure page faults.
  */
-public final class LatencyDriver implements AutoCloseable {
+public final class InProcessDriver implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     private static final long PARK_NS_MIN = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long PARK_NS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,7 +34,7 @@ public final class LatencyDriver implements AutoCloseable {
     private Thread starter;
     private volatile boolean isTaken;
 
-    private LatencyDriver(final Transport transport, final boolean isSparse) {
+    private InProcessDriver(final Transport transport, final boolean isSparse) {
         this.transport = transport;
         // For every Aeron client of this process that is made from now on, also for those that systems make
         // themselves.
@@ -52,16 +52,16 @@ public final class LatencyDriver implements AutoCloseable {
     }
 
     /** Starts a driver in its own directory, which is deleted when it is closed. */
-    public static LatencyDriver launch(final Transport transport) {
-        return new LatencyDriver(transport, false);
+    public static InProcessDriver launch(final Transport transport) {
+        return new InProcessDriver(transport, false);
     }
 
     /**
      * Starts a driver whose term buffers take memory only as they are written, for very many streams. The warm-up must
      * pass through those that are measured.
      */
-    public static LatencyDriver sparse(final Transport transport) {
-        return new LatencyDriver(transport, true);
+    public static InProcessDriver sparse(final Transport transport) {
+        return new InProcessDriver(transport, true);
     }
 
     private void drive() {
@@ -87,7 +87,7 @@ public final class LatencyDriver implements AutoCloseable {
     }
 
     /** Lets a helper thread run the driver again, because closing a client waits for it. */
-    void giveBack() {
+    public void giveBack() {
         if (invoker != null && starter == null) {
             isTaken = false;
             starter = new Thread(this::drive, "latency-driver");
@@ -97,7 +97,7 @@ public final class LatencyDriver implements AutoCloseable {
     }
 
     /** Runs a driver that has no thread, and returns the work count. */
-    int doWork() {
+    public int doWork() {
         return invoker == null ? 0 : invoker.invoke();
     }
 

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.latency.loop;
+package io.fencegate.benchmarks.local;
 
 import io.fencegate.benchmarks.run.WrongResponseException;
 
