@@ -104,7 +104,6 @@ public final class DisturbedBenchmark implements Benchmark {
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
-            scratch.include(driver.directory());
             final SystemConfig config =
                     SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength() * fewer(idling), idling);
             try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
@@ -128,8 +127,6 @@ public final class DisturbedBenchmark implements Benchmark {
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC);
                 InProcessDriver steadyDriver = InProcessDriver.launch(Transport.IPC)) {
-            scratch.include(driver.directory());
-            scratch.include(steadyDriver.directory());
             final int length = changes.messageLength() * fewer(idling);
             final SystemConfig config =
                     SystemConfig.of(driver, scratch.directory(), length, idling).withSegments(segmentLength);

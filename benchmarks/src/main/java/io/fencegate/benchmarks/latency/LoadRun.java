@@ -48,7 +48,6 @@ public final class LoadRun {
                 InProcessDriver driver = load.writers() > WRITERS_TOUCHED_MAX
                         ? InProcessDriver.sparse(load.transport())
                         : InProcessDriver.launch(load.transport())) {
-            scratch.include(driver.directory());
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), load.messageLength(), run.idling())
                     .withWriters(load.writers(), load.durability());
             try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {

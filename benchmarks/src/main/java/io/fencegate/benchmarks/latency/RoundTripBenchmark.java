@@ -73,7 +73,6 @@ public final class RoundTripBenchmark implements Benchmark {
         run.reportProgress("starting");
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(transport)) {
-            scratch.include(driver.directory());
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), MESSAGE_LENGTH, run.idling());
             try (EchoBaseline baseline = new EchoBaseline(config);
                     GatewayUnderTest gateway = new GatewayUnderTest(config);

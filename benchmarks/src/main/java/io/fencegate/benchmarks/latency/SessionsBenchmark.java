@@ -64,8 +64,6 @@ public final class SessionsBenchmark implements Benchmark {
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.sparse(Transport.IPC);
                 InProcessDriver other = InProcessDriver.sparse(Transport.IPC)) {
-            scratch.include(driver.directory());
-            scratch.include(other.directory());
             final SystemConfig many = SystemConfig.of(
                             driver,
                             scratch.directory().resolve("many"),

@@ -45,7 +45,6 @@ public final class RestartBenchmark implements Benchmark {
         final String what = String.format("start to first answer, %,d live resources: time", resources);
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
-            scratch.include(driver.directory());
             run.reportProgress("writing a journal of many resources");
             final FilledJournal journal =
                     FilledJournal.fill(scratch.directory().resolve("many"), resources, resources, run.stopped());
@@ -79,7 +78,6 @@ public final class RestartBenchmark implements Benchmark {
                 lengths.longest(), lengths.shortest(), RESOURCES);
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
-            scratch.include(driver.directory());
             run.reportProgress("writing two journals");
             final FilledJournal shortest = FilledJournal.fill(
                     scratch.directory().resolve("short"), RESOURCES, lengths.shortest(), run.stopped());

@@ -14,15 +14,14 @@ import org.agrona.IoUtil;
 public final class Scratch implements AutoCloseable {
     private final Path directory;
     private final List<Path> all = new CopyOnWriteArrayList<>();
-    private final Thread hook;
+    private final ShutdownHook hook;
 
     /** Creates a directory below {@code parent}, which is created too if it is missing. */
     public Scratch(final Path parent) throws IOException {
         Files.createDirectories(parent);
         directory = Files.createTempDirectory(parent, "fencegate-bench-");
         all.add(directory);
-        hook = new Thread(this::delete, "leave-nothing");
-        Runtime.getRuntime().addShutdownHook(hook);
+        hook = new ShutdownHook(this::delete);
     }
 
     public Path directory() {
@@ -36,12 +35,7 @@ public final class Scratch implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (final IllegalStateException goingDown) {
-            // The hook runs already; deleting twice does no harm.
-        }
-        delete();
+        hook.close();
     }
 
     private void delete() {

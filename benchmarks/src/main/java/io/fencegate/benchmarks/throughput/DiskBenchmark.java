@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.throughput;
 
-import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
@@ -16,7 +16,6 @@ import io.fencegate.benchmarks.throughput.SyncBaseline.Forcing;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.durability.Durability;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,15 +65,14 @@ public final class DiskBenchmark implements Benchmark {
         }
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
-                MediaDriver driver = ThroughputGateway.driver();
+                InProcessDriver driver = InProcessDriver.waking();
                 SyncBaseline baseline =
                         new SyncBaseline(scratch.directory().resolve("floor"), MESSAGE_LENGTH, forcing)) {
-            scratch.include(Path.of(driver.aeronDirectoryName()));
             for (final int writers : List.of(1, WRITERS)) {
                 if (rows.isEmpty() || !run.isStopped()) {
                     run.reportProgress(writers + " writers");
                     final ThroughputGateway.Config config = new ThroughputGateway.Config(
-                            driver.aeronDirectoryName(),
+                            driver.aeronDirectory(),
                             scratch.directory().resolve("gateway-" + writers),
                             Durability.DISK,
                             writers,

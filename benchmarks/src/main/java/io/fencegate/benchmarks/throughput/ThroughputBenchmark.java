@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.throughput;
 
-import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Figure;
@@ -75,11 +75,10 @@ public final class ThroughputBenchmark implements Benchmark {
         }
         final Paired<ThroughputBlock> pairs;
         try (Scratch scratch = run.scratch();
-                MediaDriver driver = ThroughputGateway.driver();
+                InProcessDriver driver = InProcessDriver.waking();
                 PinnedLayout layout = new PinnedLayout(run)) {
-            scratch.include(Path.of(driver.aeronDirectoryName()));
             final ThroughputGateway.Config config = new ThroughputGateway.Config(
-                    driver.aeronDirectoryName(),
+                    driver.aeronDirectory(),
                     scratch.directory().resolve("gateway"),
                     Durability.PROCESS,
                     1,

@@ -1,17 +1,11 @@
 package io.fencegate.benchmarks.throughput;
 
-import io.aeron.Aeron;
-import io.aeron.CommonContext;
-import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
-import io.fencegate.cluster.driver.WakingDriver;
-import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.admission.Endpoints;
@@ -57,25 +51,6 @@ final class ThroughputGateway implements AutoCloseable {
             close();
             throw e;
         }
-    }
-
-    /**
-     * Starts a media driver whose threads sleep until they are woken, as in the shipped profiles. Over IPC it only
-     * cleans term buffers and advances publication limits. Its buffers are touched beforehand, and deleted when it is
-     * closed.
-     */
-    static MediaDriver driver() {
-        // For every Aeron client of this process that is made from now on.
-        System.setProperty(Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME, "true");
-        final String directory = CommonContext.generateRandomDirName();
-        final MediaDriver.Context context = new MediaDriver.Context()
-                .aeronDirectoryName(directory)
-                .threadingMode(ThreadingMode.SHARED_NETWORK)
-                .sharedNetworkThreadFactory(Thread::new)
-                .termBufferSparseFile(false)
-                .dirDeleteOnShutdown(true)
-                .warnIfDirectoryExists(false);
-        return MediaDriver.launch(WakingDriver.configure(context, new LocalDriver(directory)));
     }
 
     List<WriteStream> streams() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.aeron.driver.MediaDriver;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
@@ -70,7 +70,7 @@ class ThroughputBenchmarksTest {
 
     @Test
     void aBlockOfTheGatewayWritesAllThatItCountsAndIsGone() throws IOException {
-        try (MediaDriver driver = ThroughputGateway.driver()) {
+        try (InProcessDriver driver = InProcessDriver.waking()) {
             final ThroughputBenchmark.Size size = new ThroughputBenchmark.Size(LENGTH, 0, 1, 2_000);
             final ThroughputGateway.Config config = config(driver, Durability.PROCESS, 1);
             final ThroughputBlock flow = ThroughputBenchmark.subject(config, size, () -> {}, () -> false);
@@ -91,7 +91,7 @@ class ThroughputBenchmarksTest {
 
     @Test
     void everyWriterHasOneWriteUnderWayAndAnswersWaitForSyncs() throws IOException {
-        try (MediaDriver driver = ThroughputGateway.driver();
+        try (InProcessDriver driver = InProcessDriver.waking();
                 ThroughputGateway gateway = new ThroughputGateway(config(driver, Durability.DISK, 5))) {
             final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
             final SyncedBlock flow = writers.block(new Limit(4, TimeUnit.MINUTES.toNanos(1)), () -> false);
@@ -111,7 +111,7 @@ class ThroughputBenchmarksTest {
 
     @Test
     void aBlockWithoutSyncsIsVoid() throws IOException {
-        try (MediaDriver driver = ThroughputGateway.driver();
+        try (InProcessDriver driver = InProcessDriver.waking();
                 ThroughputGateway gateway = new ThroughputGateway(config(driver, Durability.PROCESS, 1))) {
             final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
             assertThrows(WrongResponseException.class, () -> writers.block(new Limit(2, Long.MAX_VALUE), () -> false));
@@ -135,9 +135,10 @@ class ThroughputBenchmarksTest {
         assertEquals(Idling.BACKOFF, DiskBenchmark.idling(Idling.BACKOFF, 2));
     }
 
-    private ThroughputGateway.Config config(final MediaDriver driver, final Durability durability, final int writers) {
+    private ThroughputGateway.Config config(
+            final InProcessDriver driver, final Durability durability, final int writers) {
         return new ThroughputGateway.Config(
-                driver.aeronDirectoryName(), directory.resolve("gateway"), durability, writers, LENGTH, Idling.YIELD);
+                driver.aeronDirectory(), directory.resolve("gateway"), durability, writers, LENGTH, Idling.YIELD);
     }
 
     private Run run(final Effort effort, final boolean isStopped) {

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.server;
 
+import io.fencegate.benchmarks.run.ShutdownHook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -25,15 +26,14 @@ public final class ServerProcess implements AutoCloseable {
     private final Path log;
     private final int port;
     private final String stopSignal;
-    private final Thread hook;
+    private final ShutdownHook hook;
 
     private ServerProcess(final Process process, final Path log, final int port, final String stopSignal) {
         this.process = process;
         this.log = log;
         this.port = port;
         this.stopSignal = stopSignal;
-        hook = new Thread(this::end, "stop-server");
-        Runtime.getRuntime().addShutdownHook(hook);
+        hook = new ShutdownHook(this::end);
     }
 
     /**
@@ -160,12 +160,7 @@ public final class ServerProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (final IllegalStateException goingDown) {
-            // The hook runs already; ending twice does no harm.
-        }
-        end();
+        hook.close();
     }
 
     private void end() {

@@ -5,6 +5,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.codecs.GatewayStreams;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         image = requests.imageAtIndex(0);
         answers = driver.aeron()
                 .addExclusivePublication(
-                        "aeron:ipc?control-mode=response|term-length=" + StepDriver.TERM_LENGTH
+                        "aeron:ipc?control-mode=response|term-length=" + InProcessDriver.TERM_LENGTH
                                 + "|response-correlation-id=" + image.correlationId(),
                         GatewayStreams.ANSWERS_ID);
         driver.await("client", answers::isConnected);
@@ -63,7 +64,7 @@ final class InlineGateway implements FragmentHandler, AutoCloseable {
         line.tend();
         driver.work();
         final long startNs = System.nanoTime();
-        while (answers.availableWindow() < StepDriver.TERM_LENGTH >> 2) {
+        while (answers.availableWindow() < InProcessDriver.TERM_LENGTH >> 2) {
             if (System.nanoTime() - startNs > ROOM_DEADLINE_NS) {
                 throw new WrongResponseException(
                         "the response publication is full: window=" + answers.availableWindow());
