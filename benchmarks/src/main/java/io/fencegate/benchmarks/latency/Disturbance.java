@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.latency;
 
-import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.replay.RecordReplay;
@@ -67,7 +67,7 @@ final class Disturbance {
     }
 
     /** Has the gateway replay all records of its first writer to another client. */
-    static Disturbance replay(final GatewayUnderTest gateway) {
+    static Disturbance replay(final InProcessGateway gateway) {
         final ClientConfig client = gateway.client();
         final ReplayRange all = ReplayRange.of(gateway.resource());
         return new Disturbance(disturbance -> {

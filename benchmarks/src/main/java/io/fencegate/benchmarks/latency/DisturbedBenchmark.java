@@ -2,8 +2,8 @@ package io.fencegate.benchmarks.latency;
 
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -106,7 +106,7 @@ public final class DisturbedBenchmark implements Benchmark {
                 InProcessDriver driver = InProcessDriver.launch(Transport.IPC)) {
             final SystemConfig config =
                     SystemConfig.of(driver, scratch.directory(), Case.SYNC.messageLength() * fewer(idling), idling);
-            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+            try (InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
                 rows.addAll(measure(run, idling, Case.SYNC, Disturbance.sync(gateway.journal()), gateway, gateway));
                 rows.addAll(measure(run, idling, Case.AUDIT, Disturbance.audit(gateway.journal()), gateway, gateway));
@@ -133,9 +133,9 @@ public final class DisturbedBenchmark implements Benchmark {
             final SystemConfig steadyConfig = SystemConfig.of(
                             steadyDriver, scratch.directory().resolve("steady"), length, idling)
                     .withSegments(ENDLESS_SEGMENT_LENGTH);
-            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+            try (InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
-                try (GatewayUnderTest steady = new GatewayUnderTest(steadyConfig)) {
+                try (InProcessGateway steady = InProcessGateway.withOwnSessions(steadyConfig)) {
                     steadyDriver.take();
                     final Disturbance segments = Disturbance.segments(gateway.journal());
                     rows.addAll(measure(run, idling, changes, segments, gateway, steady));
@@ -154,8 +154,8 @@ public final class DisturbedBenchmark implements Benchmark {
             final Idling idling,
             final Case disturbed,
             final Disturbance disturbance,
-            final GatewayUnderTest gateway,
-            final GatewayUnderTest undisturbed)
+            final InProcessGateway gateway,
+            final InProcessGateway undisturbed)
             throws Exception {
         run.reportProgress(disturbed.name());
         final long rate = RATE / fewer(idling);
@@ -203,7 +203,7 @@ public final class DisturbedBenchmark implements Benchmark {
         return idling == Idling.BACKOFF ? FEWER_ASLEEP : 1;
     }
 
-    private static Block block(final OpenLoop loop, final GatewayUnderTest gateway, final long blockNs) {
+    private static Block block(final OpenLoop loop, final InProcessGateway gateway, final long blockNs) {
         final long stolenBeforeMs = StolenTime.totalMs();
         gateway.resume();
         try {

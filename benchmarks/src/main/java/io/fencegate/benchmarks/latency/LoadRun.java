@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.latency;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.loop.OpenLoop;
-import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
@@ -50,7 +50,7 @@ public final class LoadRun {
                         : InProcessDriver.launch(load.transport())) {
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), load.messageLength(), run.idling())
                     .withWriters(load.writers(), load.durability());
-            try (GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+            try (InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
                 gateway.resume();
                 for (final long rate : rates) {
@@ -66,7 +66,7 @@ public final class LoadRun {
         return rows;
     }
 
-    private LoopResult measure(final GatewayUnderTest gateway, final long rate) {
+    private LoopResult measure(final InProcessGateway gateway, final long rate) {
         if (rate == Load.CLOSED) {
             final ClosedLoop loop = new ClosedLoop(run.idling().strategy(), run::isStopped);
             loop.run(gateway, Long.MAX_VALUE, warmupNs);

@@ -3,8 +3,8 @@ package io.fencegate.benchmarks.latency;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.latency.system.EchoBaseline;
-import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.local.SystemUnderTest;
 import io.fencegate.benchmarks.measure.Goal;
@@ -75,7 +75,7 @@ public final class RoundTripBenchmark implements Benchmark {
                 InProcessDriver driver = InProcessDriver.launch(transport)) {
             final SystemConfig config = SystemConfig.of(driver, scratch.directory(), MESSAGE_LENGTH, run.idling());
             try (EchoBaseline baseline = new EchoBaseline(config);
-                    GatewayUnderTest gateway = new GatewayUnderTest(config);
+                    InProcessGateway gateway = InProcessGateway.withOwnSessions(config);
                     PinnedLayout layout = new PinnedLayout(run)) {
                 driver.take();
                 layout.apply(Threading.LINE, EchoBaseline.THREAD_NAME);
@@ -84,7 +84,7 @@ public final class RoundTripBenchmark implements Benchmark {
         }
     }
 
-    private List<Measure> measure(final Run run, final GatewayUnderTest gateway, final EchoBaseline baseline)
+    private List<Measure> measure(final Run run, final InProcessGateway gateway, final EchoBaseline baseline)
             throws Exception {
         final int messages = messages(run);
         // A block takes a second at most: it is not cut short, and the turns end behind it.
@@ -117,7 +117,7 @@ public final class RoundTripBenchmark implements Benchmark {
     private void warmUp(
             final Run run,
             final ClosedLoop loop,
-            final GatewayUnderTest gateway,
+            final InProcessGateway gateway,
             final EchoBaseline baseline,
             final Allocations allocations) {
         final int blocksMax = run.effort() == Effort.SMOKE ? 1 : WARMUPS_UNTIL_CLEAN_MAX;

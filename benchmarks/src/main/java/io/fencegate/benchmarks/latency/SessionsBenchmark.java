@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.latency;
 
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
-import io.fencegate.benchmarks.latency.system.GatewayUnderTest;
 import io.fencegate.benchmarks.latency.system.IdleSessions;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -73,8 +73,8 @@ public final class SessionsBenchmark implements Benchmark {
             final SystemConfig one = SystemConfig.of(
                             other, scratch.directory().resolve("one"), RoundTripBenchmark.MESSAGE_LENGTH, run.idling())
                     .withSessions(limits);
-            try (GatewayUnderTest alone = new GatewayUnderTest(one);
-                    GatewayUnderTest beside = new GatewayUnderTest(many)) {
+            try (InProcessGateway alone = InProcessGateway.withOwnSessions(one);
+                    InProcessGateway beside = InProcessGateway.withOwnSessions(many)) {
                 return measure(run, beside, alone, driver, count, goal);
             }
         }
@@ -82,8 +82,8 @@ public final class SessionsBenchmark implements Benchmark {
 
     private static List<Measure> measure(
             final Run run,
-            final GatewayUnderTest beside,
-            final GatewayUnderTest alone,
+            final InProcessGateway beside,
+            final InProcessGateway alone,
             final InProcessDriver driver,
             final int count,
             final Goal goal)
@@ -114,9 +114,9 @@ public final class SessionsBenchmark implements Benchmark {
     }
 
     /** Both sides say that they are all there. */
-    private static void check(final IdleSessions sessions, final GatewayUnderTest gateway, final int count) {
+    private static void check(final IdleSessions sessions, final InProcessGateway gateway, final int count) {
         final int alive = sessions.alive();
-        final long known = gateway.gateway().counters().get(GatewayCounter.SESSIONS);
+        final long known = gateway.counter(GatewayCounter.SESSIONS);
         if (alive != count || known != count + 1L) {
             throw new WrongResponseException("sessions were lost: wanted=" + count + " alive=" + alive
                     + " knownToGateway=" + known + " (including the writer's)");

@@ -1,8 +1,13 @@
 package io.fencegate.benchmarks.local;
 
-import io.fencegate.benchmarks.run.Idling;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.WriterConfig;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.FenceLimits;
@@ -10,42 +15,76 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
-import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /**
- * A gateway in this JVM, without a seal key or login. Unlike a server's, its event loop idles behind a gate, so that
- * a benchmark can take its core away while the baseline is measured. One thread.
+ * A gateway in this JVM, and its writers, each with its own resource. No sequencer takes part, because a gateway
+ * without a seal key accepts any grant. Unlike a server's, its event loop idles behind a gate, so that a benchmark can
+ * take its core away while the baseline is measured. Client thread.
  */
-public final class InProcessGateway implements AutoCloseable {
+public final class InProcessGateway implements SystemUnderTest {
+    /** The most pending writes that the gateway allows a session by default. */
+    public static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
+
+    private static final String RESOURCE = "benchmarks/";
+    private static final int RETRANSMIT_LENGTH = 16 << 20;
+
+    private final Components components = new Components(() -> false);
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<WriteStream> writers = new ArrayList<>();
+    private final SystemConfig config;
+    private final Endpoints endpoints;
     private final GatedIdleStrategy gate;
     private final Gateway gateway;
     private volatile String failure;
+    private Responses responses;
 
-    /** Starts it on a running media driver, with the gate open. */
-    public InProcessGateway(
-            final String aeronDirectory,
-            final Endpoints endpoints,
-            final JournalConfig journal,
-            final Durability durability,
-            final SessionLimits sessions,
-            final Idling idling) {
-        gate = new GatedIdleStrategy(idling.strategy());
-        gateway = Gateway.launch(
-                new GatewayConfig(
-                        aeronDirectory,
-                        endpoints,
-                        journal,
-                        durability,
-                        FenceLimits.DEFAULT,
-                        sessions,
-                        Threading.SHARED.withLine(() -> gate).withThreads(this::newThread),
-                        SealKey.Source.of(),
-                        CredentialBook.NONE),
-                (agent, cause) -> failure = "agent=" + agent + " cause=" + cause);
+    private InProcessGateway(final SystemConfig config, final Consumer<InProcessGateway> connect) {
+        this.config = config;
+        endpoints = config.driver().transport() == Transport.IPC ? Endpoints.ipc() : FreeEndpoints.ofGateway();
+        gate = new GatedIdleStrategy(config.idling().strategy());
+        gateway = components.add(
+                Gateway.launch(gatewayConfig(), (agent, cause) -> failure = "agent=" + agent + " cause=" + cause));
+        try {
+            connect.accept(this);
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Starts a paused gateway whose writers each have a client and a session, for {@link #offer} and {@link #poll}. */
+    public static InProcessGateway withOwnSessions(final SystemConfig config) {
+        return new InProcessGateway(config, InProcessGateway::connectEach);
+    }
+
+    /** Starts a running gateway whose writers share one session. The caller drives its {@link #streams}. */
+    public static InProcessGateway withOneSession(final SystemConfig config) {
+        return new InProcessGateway(config, InProcessGateway::connectOnce);
+    }
+
+    private GatewayConfig gatewayConfig() {
+        final JournalConfig journal = new JournalConfig(
+                config.journal(),
+                config.segmentLength(),
+                JournalConfig.FREE_FLOOR_BYTES_DEFAULT,
+                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        return new GatewayConfig(
+                config.driver().aeronDirectory(),
+                endpoints,
+                journal,
+                config.durability(),
+                FenceLimits.DEFAULT,
+                config.sessions(),
+                Threading.SHARED.withLine(() -> gate).withThreads(this::newThread),
+                SealKey.Source.of(),
+                CredentialBook.NONE);
     }
 
     private Thread newThread(final Runnable work) {
@@ -54,20 +93,77 @@ public final class InProcessGateway implements AutoCloseable {
         return thread;
     }
 
-    /** Opens or closes the gate. While it is closed, the event loop sleeps whenever it has no work. */
-    public void open(final boolean open) {
-        gate.open(open);
+    private void connectEach() {
+        // As in a server's warm-up, one client connects and leaves first, so that those classes are loaded.
+        try (FencegateClient visitor = FencegateClient.connect(client())) {
+            new WriteStream(visitor, RESOURCE + "visitor", config.messageLength()).close();
+        }
+        for (int i = 0; i < config.writers(); i++) {
+            final int writer = i;
+            addWriter(components.add(FencegateClient.connect(client())), () -> responses.onResponse(writer));
+        }
+        pause();
     }
 
-    /** Throws a {@link WrongResponseException} if one of its agents has died. */
+    private void connectOnce() {
+        final int retransmitLength = config.writers() == 1 ? RETRANSMIT_LENGTH : WriterConfig.RETRANSMIT_LENGTH_MIN;
+        final WriterConfig writer = WriterConfig.DEFAULT.withRoom(retransmitLength, WINDOW);
+        final FencegateClient client = components.add(FencegateClient.connect(client().withWriter(writer)));
+        for (int i = 0; i < config.writers(); i++) {
+            addWriter(client, () -> {});
+        }
+    }
+
+    private void addWriter(final FencegateClient client, final Runnable onResponse) {
+        final String resource = RESOURCE + writers.size();
+        writers.add(components.add(new WriteStream(client, resource, config.messageLength(), onResponse)));
+    }
+
+    /** Returns the channel on which clients reach the gateway. */
+    public String channel() {
+        return endpoints.isIpc()
+                ? Endpoints.IPC_REQUESTS
+                : "aeron:udp?endpoint=" + endpoints.udpRequests() + "|control=" + endpoints.udpAnswers();
+    }
+
+    /** Returns the configuration of its clients. */
+    public ClientConfig client() {
+        return WriteStream.pauseTolerant(config.driver().aeronDirectory(), channel());
+    }
+
+    /** Returns the first writer's resource. */
+    public String resource() {
+        return RESOURCE + 0;
+    }
+
+    public Path journal() {
+        return config.journal();
+    }
+
+    public List<WriteStream> streams() {
+        return writers;
+    }
+
+    public long counter(final GatewayCounter counter) {
+        return gateway.counters().get(counter);
+    }
+
+    /** Throws a {@link WrongResponseException} if one of the gateway's agents has died. */
     public void checkAlive() {
         if (failure != null) {
             throw new WrongResponseException("gateway died: " + failure);
         }
     }
 
-    public Gateway gateway() {
-        return gateway;
+    /** Checks that the gateway counted every acknowledged write, and that each stream's last one reads back. */
+    public void verify() {
+        final long accepted = gateway.counters().answers(Verdict.ACCEPTED);
+        final long acknowledged =
+                writers.stream().mapToLong(WriteStream::acknowledged).sum();
+        if (accepted != acknowledged) {
+            throw new WrongResponseException("accepted=" + accepted + " answered=" + acknowledged);
+        }
+        writers.forEach(WriteStream::verifyLast);
     }
 
     public Thread eventLoop() {
@@ -78,7 +174,40 @@ public final class InProcessGateway implements AutoCloseable {
     }
 
     @Override
+    public int writers() {
+        return writers.size();
+    }
+
+    @Override
+    public boolean offer(final int writer) {
+        return writers.get(writer).offer();
+    }
+
+    @Override
+    public int poll(final Responses listener) {
+        responses = listener;
+        checkAlive();
+        int workCount = config.driver().doWork();
+        for (int i = 0; i < writers.size(); i++) {
+            workCount += writers.get(i).poll();
+        }
+        return workCount;
+    }
+
+    @Override
+    public void resume() {
+        gate.open(true);
+    }
+
+    @Override
+    public void pause() {
+        gate.open(false);
+    }
+
+    @Override
     public void close() {
-        gateway.close();
+        gate.open(true);
+        config.driver().giveBack();
+        components.close();
     }
 }

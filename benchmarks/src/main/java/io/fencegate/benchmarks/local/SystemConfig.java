@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param directory that holds the journal of each
  * @param messageLength the payload's bytes, at least 16
  * @param idling of the client thread and the server thread
- * @param writers each with its own session; the baseline has one
+ * @param writers each with its own resource; the baseline has one
  * @param durability of the gateway's writes; the baseline does not sync
  * @param sessions the gateway's limits
  * @param segmentLength of the gateway's journal, in bytes
@@ -53,6 +53,11 @@ public record SystemConfig(
                 Durability.PROCESS,
                 SessionLimits.DEFAULT,
                 JournalConfig.SEGMENT_LENGTH_DEFAULT);
+    }
+
+    /** Returns the directory of the gateway's journal. */
+    public Path journal() {
+        return directory.resolve("gateway");
     }
 
     public SystemConfig withWriters(final int count, final Durability level) {

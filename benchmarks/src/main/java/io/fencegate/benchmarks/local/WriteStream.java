@@ -38,17 +38,13 @@ public final class WriteStream implements WriteListener, AutoCloseable {
 
     /** Opens a resource under the first token. A gateway without a seal key accepts any grant. */
     public WriteStream(final FencegateClient client, final String resource, final int messageLength) {
-        this(client, resource, 1, messageLength, () -> {});
+        this(client, resource, messageLength, () -> {});
     }
 
-    /** Opens a resource under a token with a serial number from 1, and calls back after each checked response. */
+    /** Opens a resource under the first token, and calls back after each checked response. */
     public WriteStream(
-            final FencegateClient client,
-            final String resource,
-            final long serial,
-            final int messageLength,
-            final Runnable onResponse) {
-        this(client, new Grant(resource, Token.of(1, serial), client.clientId(), TTL_MS, 0), messageLength, onResponse);
+            final FencegateClient client, final String resource, final int messageLength, final Runnable onResponse) {
+        this(client, new Grant(resource, Token.of(1, 1), client.clientId(), TTL_MS, 0), messageLength, onResponse);
     }
 
     /** Opens the resource of an unused grant, and calls back after each checked response. */

@@ -1,9 +1,11 @@
 package io.fencegate.benchmarks.throughput;
 
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
+import io.fencegate.storage.line.GatewayCounter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,30 +20,30 @@ final class ClosedWriters {
     /** The gateway lets responses leave before it counts the sync that they waited for. */
     private static final long SYNC_COUNTED_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final ThroughputGateway gateway;
+    private final InProcessGateway gateway;
     private final List<WriteStream> streams;
     private final long[] offeredNs;
     private final ResponseTimeout timeout;
 
-    ClosedWriters(final ThroughputGateway gateway, final ResponseTimeout timeout) {
+    ClosedWriters(final InProcessGateway gateway, final ResponseTimeout timeout) {
         this.gateway = gateway;
         this.timeout = timeout;
         streams = gateway.streams();
         offeredNs = new long[streams.size()];
-        gateway.open(false);
+        gateway.pause();
     }
 
     /** Measures one block, which must have synced at least once. */
     SyncedBlock block(final Limit limit, final BooleanSupplier stopped) {
-        gateway.open(true);
+        gateway.resume();
         write(new Limit(Limit.RUN_IN, Long.MAX_VALUE), Limit.histogram(), () -> false);
         LockSupport.parkNanos(SYNC_COUNTED_NS);
-        final long syncsBefore = gateway.syncs();
+        final long syncsBefore = gateway.counter(GatewayCounter.SYNCS);
         final Histogram latencies = Limit.histogram();
         final long writes = write(limit, latencies, stopped);
         LockSupport.parkNanos(SYNC_COUNTED_NS);
-        gateway.open(false);
-        final long syncs = gateway.syncs() - syncsBefore;
+        gateway.pause();
+        final long syncs = gateway.counter(GatewayCounter.SYNCS) - syncsBefore;
         if (syncs < 1) {
             throw new WrongResponseException("writes=" + writes + " were acknowledged without a sync: syncs=" + syncs);
         }

@@ -1,7 +1,9 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
@@ -16,6 +18,7 @@ import io.fencegate.benchmarks.throughput.SyncBaseline.Forcing;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.durability.Durability;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +66,7 @@ public final class DiskBenchmark implements Benchmark {
                     Measure.failed(ID, latencyOf(1), LATENCY, lack.get()),
                     Measure.failed(ID, sharingOf(WRITERS), WRITES_PER_SYNC, lack.get()));
         }
+        final Idling idling = idling(run.idling(), Runtime.getRuntime().availableProcessors());
         final List<Measure> rows = new ArrayList<>();
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.waking();
@@ -71,13 +75,9 @@ public final class DiskBenchmark implements Benchmark {
             for (final int writers : List.of(1, WRITERS)) {
                 if (rows.isEmpty() || !run.isStopped()) {
                     run.reportProgress(writers + " writers");
-                    final ThroughputGateway.Config config = new ThroughputGateway.Config(
-                            driver.aeronDirectory(),
-                            scratch.directory().resolve("gateway-" + writers),
-                            Durability.DISK,
-                            writers,
-                            MESSAGE_LENGTH,
-                            idling(run.idling(), Runtime.getRuntime().availableProcessors()));
+                    final Path directory = scratch.directory().resolve("writers-" + writers);
+                    final SystemConfig config = SystemConfig.of(driver, directory, MESSAGE_LENGTH, idling)
+                            .withWriters(writers, Durability.DISK);
                     rows.addAll(measure(run, size, config, baseline));
                 }
             }
@@ -86,11 +86,10 @@ public final class DiskBenchmark implements Benchmark {
     }
 
     private static List<Measure> measure(
-            final Run run, final Size size, final ThroughputGateway.Config config, final SyncBaseline baseline)
-            throws Exception {
+            final Run run, final Size size, final SystemConfig config, final SyncBaseline baseline) throws Exception {
         final Limit limit = new Limit(size.writes(), BLOCK_NS);
         final Paired<SyncedBlock> pairs;
-        try (ThroughputGateway gateway = new ThroughputGateway(config)) {
+        try (InProcessGateway gateway = InProcessGateway.withOneSession(config)) {
             final ClosedWriters writers = new ClosedWriters(
                     gateway, new ResponseTimeout(config.idling().strategy()));
             pairs = run.rounds(size.warmups(), size.blocks())

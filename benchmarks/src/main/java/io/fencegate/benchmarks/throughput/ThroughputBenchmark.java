@@ -1,7 +1,9 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
@@ -17,7 +19,6 @@ import io.fencegate.codecs.JournalLimits;
 import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import io.fencegate.storage.Threading;
-import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,13 +78,7 @@ public final class ThroughputBenchmark implements Benchmark {
         try (Scratch scratch = run.scratch();
                 InProcessDriver driver = InProcessDriver.waking();
                 PinnedLayout layout = new PinnedLayout(run)) {
-            final ThroughputGateway.Config config = new ThroughputGateway.Config(
-                    driver.aeronDirectory(),
-                    scratch.directory().resolve("gateway"),
-                    Durability.PROCESS,
-                    1,
-                    length,
-                    run.idling());
+            final SystemConfig config = SystemConfig.of(driver, scratch.directory(), length, run.idling());
             final Path baseline = scratch.directory().resolve("floor");
             pairs = run.rounds(size.warmups(), size.blocks())
                     .compare(
@@ -100,7 +95,7 @@ public final class ThroughputBenchmark implements Benchmark {
                                 Names.GATEWAY_AND_BASELINE,
                                 "writes/s"),
                         length)
-                .withNote("window=" + ThroughputGateway.WINDOW + " writes; a record of the gateway's journal has "
+                .withNote("window=" + InProcessGateway.WINDOW + " writes; a record of the gateway's journal has "
                         + (JournalLimits.ACCEPTED_FIXED_LENGTH + length) + " bytes, one of the floor's " + length);
     }
 
@@ -121,9 +116,9 @@ public final class ThroughputBenchmark implements Benchmark {
 
     /** Measures one block of the gateway, and deletes its journal. */
     static ThroughputBlock subject(
-            final ThroughputGateway.Config config, final Size size, final Runnable pin, final BooleanSupplier stopped)
+            final SystemConfig config, final Size size, final Runnable pin, final BooleanSupplier stopped)
             throws IOException {
-        try (ThroughputGateway gateway = new ThroughputGateway(config)) {
+        try (InProcessGateway gateway = InProcessGateway.withOneSession(config)) {
             pin.run();
             final ResponseTimeout timeout = new ResponseTimeout(config.idling().strategy());
             pump(gateway, size.runIn(), timeout, stopped);
@@ -133,13 +128,13 @@ public final class ThroughputBenchmark implements Benchmark {
             gateway.verify();
             return new ThroughputBlock(counted, nanos);
         } finally {
-            IoUtil.delete(config.directory().toFile(), true);
+            IoUtil.delete(config.journal().toFile(), true);
         }
     }
 
     /** Writes until so many more are acknowledged; fewer, but at least one, if it is stopped. */
     private static long pump(
-            final ThroughputGateway gateway,
+            final InProcessGateway gateway,
             final long writes,
             final ResponseTimeout timeout,
             final BooleanSupplier stopped) {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.ResponseTimeout;
+import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.local.WriteStream;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
@@ -72,7 +74,7 @@ class ThroughputBenchmarksTest {
     void aBlockOfTheGatewayWritesAllThatItCountsAndIsGone() throws IOException {
         try (InProcessDriver driver = InProcessDriver.waking()) {
             final ThroughputBenchmark.Size size = new ThroughputBenchmark.Size(LENGTH, 0, 1, 2_000);
-            final ThroughputGateway.Config config = config(driver, Durability.PROCESS, 1);
+            final SystemConfig config = config(driver, Durability.PROCESS, 1);
             final ThroughputBlock flow = ThroughputBenchmark.subject(config, size, () -> {}, () -> false);
             assertEquals(2_000, flow.writes());
             final ThroughputBlock stopped = ThroughputBenchmark.subject(config, size, () -> {}, () -> true);
@@ -92,7 +94,7 @@ class ThroughputBenchmarksTest {
     @Test
     void everyWriterHasOneWriteUnderWayAndAnswersWaitForSyncs() throws IOException {
         try (InProcessDriver driver = InProcessDriver.waking();
-                ThroughputGateway gateway = new ThroughputGateway(config(driver, Durability.DISK, 5))) {
+                InProcessGateway gateway = InProcessGateway.withOneSession(config(driver, Durability.DISK, 5))) {
             final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
             final SyncedBlock flow = writers.block(new Limit(4, TimeUnit.MINUTES.toNanos(1)), () -> false);
             assertEquals(5 * 4, flow.writes());
@@ -112,7 +114,7 @@ class ThroughputBenchmarksTest {
     @Test
     void aBlockWithoutSyncsIsVoid() throws IOException {
         try (InProcessDriver driver = InProcessDriver.waking();
-                ThroughputGateway gateway = new ThroughputGateway(config(driver, Durability.PROCESS, 1))) {
+                InProcessGateway gateway = InProcessGateway.withOneSession(config(driver, Durability.PROCESS, 1))) {
             final ClosedWriters writers = new ClosedWriters(gateway, new ResponseTimeout(Idling.YIELD.strategy()));
             assertThrows(WrongResponseException.class, () -> writers.block(new Limit(2, Long.MAX_VALUE), () -> false));
 
@@ -135,10 +137,8 @@ class ThroughputBenchmarksTest {
         assertEquals(Idling.BACKOFF, DiskBenchmark.idling(Idling.BACKOFF, 2));
     }
 
-    private ThroughputGateway.Config config(
-            final InProcessDriver driver, final Durability durability, final int writers) {
-        return new ThroughputGateway.Config(
-                driver.aeronDirectory(), directory.resolve("gateway"), durability, writers, LENGTH, Idling.YIELD);
+    private SystemConfig config(final InProcessDriver driver, final Durability durability, final int writers) {
+        return SystemConfig.of(driver, directory, LENGTH, Idling.YIELD).withWriters(writers, durability);
     }
 
     private Run run(final Effort effort, final boolean isStopped) {

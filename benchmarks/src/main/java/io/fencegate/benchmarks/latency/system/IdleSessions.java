@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.latency.system;
 
 import io.aeron.Aeron;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
@@ -27,7 +28,7 @@ public final class IdleSessions implements AutoCloseable {
 
     /** Begins IPC sessions, and waits until the gateway has welcomed each, or the run is stopped. */
     public IdleSessions(
-            final GatewayUnderTest gateway,
+            final InProcessGateway gateway,
             final InProcessDriver driver,
             final int count,
             final BooleanSupplier stopped) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.LoopResult;
 import io.fencegate.benchmarks.local.InProcessDriver;
+import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Transport;
@@ -37,7 +38,7 @@ class EchoBaselineTest {
         try (InProcessDriver driver = InProcessDriver.launch(transport)) {
             final SystemConfig config = SystemConfig.of(driver, directory, LENGTH, Idling.YIELD);
             try (EchoBaseline baseline = new EchoBaseline(config);
-                    GatewayUnderTest gateway = new GatewayUnderTest(config)) {
+                    InProcessGateway gateway = InProcessGateway.withOwnSessions(config)) {
                 driver.take();
                 for (int block = 0; block < 2; block++) {
                     assertCounted(loop.block(baseline, MESSAGES, Long.MAX_VALUE));
