@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A gateway in this JVM, and its writers, each with its own resource. No sequencer takes part, because a gateway
@@ -40,7 +41,7 @@ public final class InProcessGateway implements SystemUnderTest {
     private final List<WriteStream> writers = new ArrayList<>();
     private final SystemConfig config;
     private final Endpoints endpoints;
-    private final GatedIdleStrategy gate;
+    private final Gate gate = Gate.ofAgent();
     private final Gateway gateway;
     private volatile String failure;
     private Responses responses;
@@ -48,7 +49,6 @@ public final class InProcessGateway implements SystemUnderTest {
     private InProcessGateway(final SystemConfig config, final Consumer<InProcessGateway> connect) {
         this.config = config;
         endpoints = config.driver().transport() == Transport.IPC ? Endpoints.ipc() : FreeEndpoints.ofGateway();
-        gate = new GatedIdleStrategy(config.idling().strategy());
         gateway = components.add(
                 Gateway.launch(gatewayConfig(), (agent, cause) -> failure = "agent=" + agent + " cause=" + cause));
         try {
@@ -75,6 +75,7 @@ public final class InProcessGateway implements SystemUnderTest {
                 config.segmentLength(),
                 JournalConfig.FREE_FLOOR_BYTES_DEFAULT,
                 JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        final IdleStrategy idle = gate.before(config.idling().strategy());
         return new GatewayConfig(
                 config.driver().aeronDirectory(),
                 endpoints,
@@ -82,7 +83,7 @@ public final class InProcessGateway implements SystemUnderTest {
                 config.durability(),
                 FenceLimits.DEFAULT,
                 config.sessions(),
-                Threading.SHARED.withLine(() -> gate).withThreads(this::newThread),
+                Threading.SHARED.withLine(() -> idle).withThreads(this::newThread),
                 SealKey.Source.of(),
                 CredentialBook.NONE);
     }

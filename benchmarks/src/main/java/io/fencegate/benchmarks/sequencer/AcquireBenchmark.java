@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
+import io.fencegate.benchmarks.local.Gate;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
@@ -227,7 +228,7 @@ public final class AcquireBenchmark implements Benchmark {
                 shape.idling(),
                 shape.nodes() * 4,
                 Runtime.getRuntime().availableProcessors(),
-                TimeUnit.NANOSECONDS.toMillis(Gate.PARK_NS),
+                TimeUnit.NANOSECONDS.toMillis(Gate.CLUSTER_PARK_NS),
                 pair.gatedPercent(),
                 pair.echo().messageLength());
     }

@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.sequencer;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.benchmarks.local.Gate;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -34,11 +36,11 @@ final class ClusterPair implements AutoCloseable {
     private static final long HISTOGRAM_MAX_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int HISTOGRAM_DIGITS = 3;
     private static final int AWAKENING = 3;
-    private static final long AWAKENING_NS = 3 * Gate.PARK_NS;
+    private static final long AWAKENING_NS = 3 * Gate.CLUSTER_PARK_NS;
     private static final String NO_LEADER = "none";
 
-    private final Gate subjectGate;
-    private final Gate baselineGate;
+    private final Gate subjectGate = Gate.ofCluster();
+    private final Gate baselineGate = Gate.ofCluster();
     private long gatedCpuNs;
     private long gatedNs;
     private volatile String failure;
@@ -61,8 +63,6 @@ final class ClusterPair implements AutoCloseable {
             final Path memory,
             final String resource,
             final Supplier<? extends ClusteredService> baselineServices) {
-        subjectGate = new Gate(shape.idling());
-        baselineGate = new Gate(shape.idling());
         try {
             driver = MediaDriver.launch(new MediaDriver.Context()
                     .aeronDirectoryName(memory.resolve("clients").toString())
@@ -70,9 +70,12 @@ final class ClusterPair implements AutoCloseable {
                     .sharedIdleStrategy(shape.idling().strategy())
                     .dirDeleteOnShutdown(true));
             subject = SequencerCluster.launch(
-                    shape.configs("sequencer", directory, memory), subjectGate::before, this::onStopped);
+                    shape.configs("sequencer", directory, memory), shape.behind(subjectGate), this::onStopped);
             baseline = SequencerCluster.launchHosting(
-                    shape.configs("floor", directory, memory), baselineServices, baselineGate::before, this::onStopped);
+                    shape.configs("floor", directory, memory),
+                    baselineServices,
+                    shape.behind(baselineGate),
+                    this::onStopped);
             if (!subject.awaitLeader(LEADER_TIMEOUT_MS) || !baseline.awaitLeader(LEADER_TIMEOUT_MS)) {
                 throw new WrongResponseException("no leader: " + shape + " waitedMs=" + LEADER_TIMEOUT_MS);
             }
@@ -207,6 +210,11 @@ final class ClusterPair implements AutoCloseable {
                     .stream()
                     .map(this::synced)
                     .toList();
+        }
+
+        /** Returns what replaces the shipped idle strategy of each thread. */
+        UnaryOperator<IdleStrategy> behind(final Gate gate) {
+            return shipped -> gate.before(idling == Idling.BACKOFF ? shipped : idling.strategy());
         }
 
         private SequencerConfig synced(final SequencerConfig config) {

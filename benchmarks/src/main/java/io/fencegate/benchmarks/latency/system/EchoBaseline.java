@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.fencegate.benchmarks.local.FreeEndpoints;
-import io.fencegate.benchmarks.local.GatedIdleStrategy;
+import io.fencegate.benchmarks.local.Gate;
 import io.fencegate.benchmarks.local.InProcessDriver;
 import io.fencegate.benchmarks.local.SystemConfig;
 import io.fencegate.benchmarks.local.SystemUnderTest;
@@ -27,7 +27,7 @@ public final class EchoBaseline implements SystemUnderTest {
     /** The name of the echoing thread. */
     public static final String THREAD_NAME = "floor-echo";
 
-    private final GatedIdleStrategy gate;
+    private final Gate gate = Gate.ofAgent();
     private final InProcessDriver driver;
     private final Aeron aeron;
     private volatile Throwable failure;
@@ -36,7 +36,6 @@ public final class EchoBaseline implements SystemUnderTest {
 
     /** Starts the echoing thread. */
     public EchoBaseline(final SystemConfig config) {
-        gate = new GatedIdleStrategy(config.idling().strategy());
         driver = config.driver();
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()));
         try {
@@ -50,7 +49,7 @@ public final class EchoBaseline implements SystemUnderTest {
             final Subscription requests = aeron.addSubscription(pingChannel, EchoServer.PING_STREAM);
             final ExclusivePublication echoes = aeron.addExclusivePublication(pongChannel, EchoServer.PONG_STREAM);
             echo = new AgentRunner(
-                    gate,
+                    gate.before(config.idling().strategy()),
                     error -> failure = error,
                     null,
                     new EchoAgent(requests, echoes, config.directory().resolve("floor")));

@@ -1,6 +1,5 @@
-package io.fencegate.benchmarks.sequencer;
+package io.fencegate.benchmarks.local;
 
-import io.fencegate.benchmarks.run.Idling;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Queue;
@@ -10,45 +9,52 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Gates the idle strategies of all threads of a cluster. While it is closed, each thread sleeps after every duty cycle,
- * so that the cluster keeps sending heartbeats but leaves the cores to the other one. Thread-safe.
+ * Gates the idle strategies of a system's threads. While it is closed they sleep, so that two busy systems can share a
+ * process, and only the one that is measured takes the cores. It starts open. Thread-safe.
  */
-final class Gate {
-    /** The sleep behind a closed gate: a small part of the leader's heartbeat timeout. */
-    static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+public final class Gate {
+    /** A cluster's sleep behind a closed gate: a small part of the leader's heartbeat timeout. */
+    public static final long CLUSTER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    private static final long AGENT_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private final Idling idling;
+    private final long parkNs;
+    private final boolean sleepsAfterWork;
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
     private volatile boolean isOpen = true;
 
-    /** Creates an open gate. With {@link Idling#BACKOFF}, each thread keeps its shipped strategy. */
-    Gate(final Idling idling) {
-        this.idling = idling;
+    private Gate(final long parkNs, final boolean sleepsAfterWork) {
+        this.parkNs = parkNs;
+        this.sleepsAfterWork = sleepsAfterWork;
     }
 
-    void open(final boolean open) {
+    /** Returns a gate behind which an agent sleeps whenever it has no work. */
+    public static Gate ofAgent() {
+        return new Gate(AGENT_PARK_NS, false);
+    }
+
+    /** Returns a gate behind which a cluster's threads sleep after every duty cycle, and still send heartbeats. */
+    public static Gate ofCluster() {
+        return new Gate(CLUSTER_PARK_NS, true);
+    }
+
+    public void open(final boolean open) {
         isOpen = open;
     }
 
-    /** Returns the gated strategy for a thread that would otherwise have the shipped one. */
-    IdleStrategy before(final IdleStrategy shipped) {
-        return new Gated(idling == Idling.BACKOFF ? shipped : idling.strategy());
+    /** Returns the strategy for one thread, which idles as {@code open} does while the gate is open. */
+    public IdleStrategy before(final IdleStrategy open) {
+        return new Gated(open);
     }
 
     /** Returns the CPU time of the live threads behind the gate. */
-    long cpuNs() {
+    public long cpuNs() {
         long cpuNs = 0;
         for (final Thread thread : threads) {
             cpuNs += Math.max(0, THREADS.getThreadCpuTime(thread.getId()));
         }
         return cpuNs;
-    }
-
-    /** Returns the number of threads that have idled here. */
-    int threads() {
-        return threads.size();
     }
 
     private final class Gated implements IdleStrategy {
@@ -64,8 +70,8 @@ final class Gate {
             note();
             if (isOpen) {
                 open.idle(workCount);
-            } else {
-                LockSupport.parkNanos(PARK_NS);
+            } else if (sleepsAfterWork || workCount == 0) {
+                LockSupport.parkNanos(parkNs);
             }
         }
 
@@ -75,7 +81,7 @@ final class Gate {
             if (isOpen) {
                 open.idle();
             } else {
-                LockSupport.parkNanos(PARK_NS);
+                LockSupport.parkNanos(parkNs);
             }
         }
 
