@@ -27,8 +27,6 @@ public record SystemConfig(
         Durability durability,
         SessionLimits sessions,
         long segmentLength) {
-    /** Bytes of a journal mapped at a time, in all systems. */
-    public static final long JOURNAL_BLOCK_LENGTH = 256L << 20;
 
     /** Checks the limits. */
     public SystemConfig {

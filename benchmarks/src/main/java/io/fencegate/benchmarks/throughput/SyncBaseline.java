@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.throughput;
 
+import io.fencegate.benchmarks.local.RawQueue;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -4,14 +4,9 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.fencegate.benchmarks.local.SystemConfig;
+import io.fencegate.benchmarks.local.RawQueue;
 import java.nio.file.Path;
-import net.openhft.chronicle.bytes.BytesStore;
-import net.openhft.chronicle.bytes.PointerBytesStore;
-import net.openhft.chronicle.queue.ExcerptAppender;
-import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
-import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
-import net.openhft.chronicle.queue.rollcycles.LargeRollCycles;
+import net.openhft.chronicle.core.time.SystemTimeProvider;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -27,10 +22,8 @@ final class EchoAgent implements Agent {
     private final Subscription requests;
     private final ExclusivePublication responses;
     private final Path directory;
-    private final PointerBytesStore bytes = BytesStore.nativePointer();
     private final FragmentHandler onPing = this::onPing;
-    private SingleChronicleQueue queue;
-    private ExcerptAppender appender;
+    private RawQueue queue;
 
     EchoAgent(final Subscription requests, final ExclusivePublication responses, final Path directory) {
         this.requests = requests;
@@ -40,11 +33,7 @@ final class EchoAgent implements Agent {
 
     @Override
     public void onStart() {
-        queue = SingleChronicleQueueBuilder.binary(directory)
-                .rollCycle(LargeRollCycles.LARGE_DAILY)
-                .blockSize(SystemConfig.JOURNAL_BLOCK_LENGTH)
-                .build();
-        appender = queue.createAppender();
+        queue = new RawQueue(directory, SystemTimeProvider.INSTANCE);
     }
 
     @Override
@@ -53,8 +42,7 @@ final class EchoAgent implements Agent {
     }
 
     private void onPing(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        bytes.set(buffer.addressOffset() + offset, length);
-        appender.writeBytes(bytes);
+        queue.append(buffer, offset, length);
         for (int i = 0; i < TRIES_MAX; i++) {
             if (responses.offer(buffer, offset, length) > 0) {
                 return;
@@ -65,7 +53,7 @@ final class EchoAgent implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.closeAll(appender, queue);
+        CloseHelper.close(queue);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.fencegate.benchmarks.throughput;
+package io.fencegate.benchmarks.local;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import net.openhft.chronicle.bytes.BytesStore;
 import net.openhft.chronicle.bytes.PointerBytesStore;
+import net.openhft.chronicle.core.time.TimeProvider;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
@@ -13,40 +14,46 @@ import net.openhft.chronicle.queue.rollcycles.LargeRollCycles;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-/**
- * A plain Chronicle queue with the journal's roll cycle and block length. To be as fast as possible, it reads no clock
- * for a record and does not sync. One thread.
- */
-final class RawQueue implements AutoCloseable {
+/** A plain Chronicle queue with the journal's roll cycle and block length. It does not sync. One thread. */
+public final class RawQueue implements AutoCloseable {
     private static final long BLOCK_LENGTH = 256L << 20;
 
     private final PointerBytesStore bytes = BytesStore.nativePointer();
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
 
-    RawQueue(final Path directory) {
-        final long nowMs = System.currentTimeMillis();
+    /** Creates a queue that reads no clock for a record, to be as fast as possible. */
+    public RawQueue(final Path directory) {
+        this(directory, fixed(System.currentTimeMillis()));
+    }
+
+    /** Creates a queue that reads a clock for each record. */
+    public RawQueue(final Path directory, final TimeProvider clock) {
         queue = SingleChronicleQueueBuilder.binary(directory)
                 .rollCycle(LargeRollCycles.LARGE_DAILY)
                 .blockSize(BLOCK_LENGTH)
-                .timeProvider(() -> nowMs)
+                .timeProvider(clock)
                 .build();
         appender = queue.createAppender();
     }
 
+    private static TimeProvider fixed(final long nowMs) {
+        return () -> nowMs;
+    }
+
     /** Appends some bytes of native memory as one record. */
-    void append(final DirectBuffer buffer, final int offset, final int length) {
+    public void append(final DirectBuffer buffer, final int offset, final int length) {
         bytes.set(buffer.addressOffset() + offset, length);
         appender.writeBytes(bytes);
     }
 
     /** Records in it, as its own index counts them. */
-    long records() {
+    public long records() {
         return queue.rollCycle().toSequenceNumber(appender.lastIndexAppended()) + 1;
     }
 
     /** Opens the file that is appended to, to sync it; there is one after the first record. */
-    FileChannel file() throws IOException {
+    public FileChannel file() throws IOException {
         return FileChannel.open(appender.currentFile().toPath(), StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
