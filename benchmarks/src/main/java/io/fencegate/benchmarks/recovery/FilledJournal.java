@@ -37,15 +37,6 @@ record FilledJournal(Path directory, int resources, long writesPerResource) {
         return String.format("benchmarks/journal/%05d", handle);
     }
 
-    /** How a gateway shall keep it. */
-    static JournalConfig configOf(final Path directory) {
-        return new JournalConfig(
-                directory,
-                JournalConfig.SEGMENT_LENGTH_DEFAULT,
-                JournalConfig.FREE_FLOOR_BYTES_DEFAULT,
-                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
-    }
-
     /** Accepted writes in it. */
     long writes() {
         return resources * writesPerResource;
@@ -61,7 +52,7 @@ record FilledJournal(Path directory, int resources, long writesPerResource) {
             final Path directory, final int resources, final long writes, final BooleanSupplier stopped)
             throws IOException {
         final FilledJournal filled = new FilledJournal(directory, resources, writes / resources);
-        try (Journal journal = Journal.open(configOf(directory), new NothingToRecover())) {
+        try (Journal journal = Journal.open(JournalConfig.of(directory), new NothingToRecover())) {
             final JournalAppender appender = journal.appender();
             if (!filled.raiseFences(journal, stopped)) {
                 return null;

@@ -6,6 +6,7 @@ import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
@@ -31,7 +32,7 @@ final class GatewayStart implements Callable<Double> {
     /** Returns the milliseconds from the start to the open's response. */
     @Override
     public Double call() {
-        final GatewayConfig config = GatewayConfig.of(aeronDirectory, FilledJournal.configOf(journal.directory()))
+        final GatewayConfig config = GatewayConfig.of(aeronDirectory, JournalConfig.of(journal.directory()))
                 .withFences(fenceLimits());
         final ClientConfig client =
                 ClientConfig.of(aeronDirectory).withGateway("aeron:ipc").withClientId(FilledJournal.CLIENT_ID);

@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.latency.system;
 
+import io.fencegate.assembly.role.MemberAddresses;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
-import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.journal.Floor;
 import io.fencegate.replica.GatewayMember;
@@ -23,14 +23,11 @@ public final class LocalMembers implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final List<GatewayMember> members = new ArrayList<>();
-    private final List<MemberAddress> addresses = new ArrayList<>();
+    private final List<MemberAddress> addresses = MemberAddresses.free(MEMBERS);
     private volatile String failure;
 
     /** Starts the members with their media drivers in {@code buffers}, and waits until all are ready and one leads. */
     public LocalMembers(final Path directory, final Path buffers) {
-        while (addresses.size() < MEMBERS) {
-            addresses.add(MemberConfig.address("localhost", PortFinder.inARow("localhost", MemberConfig.PORTS)));
-        }
         try {
             for (int id = 0; id < MEMBERS; id++) {
                 members.add(GatewayMember.launch(
