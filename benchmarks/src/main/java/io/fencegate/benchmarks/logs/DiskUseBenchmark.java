@@ -7,6 +7,7 @@ import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.load.RecordCheck;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.testbed.Testbed;
@@ -16,7 +17,6 @@ import io.fencegate.client.connection.ReplicatedLog;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,10 +114,9 @@ public final class DiskUseBenchmark extends LogBenchmark {
 
     /** The exit code is ignored, because du reports a file that retention removes meanwhile as an error. */
     private static double diskUseMib(final Path directory) throws IOException {
-        final Process du = new ProcessBuilder("du", "-sk", directory.toString())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        final String output = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        final ProcessBuilder du =
+                new ProcessBuilder("du", "-sk", directory.toString()).redirectError(ProcessBuilder.Redirect.DISCARD);
+        final String output = ProgramOutput.of(du).text();
         if (output.isEmpty()) {
             throw new IOException("du printed no size: directory=" + directory);
         }

@@ -45,7 +45,7 @@ record RedisComparison(String what, Goal ipc, Goal udp, String unit) {
     }
 
     /** Starts Redis and its client's process, and opens an empty stream. */
-    static LoadProcess startRedis(final Testbed testbed) throws IOException, InterruptedException {
+    static LoadProcess startRedis(final Testbed testbed) throws IOException {
         final int port = testbed.startPeer(server(testbed), false).port();
         final List<String> command =
                 testbed.installation().java(REDIS, "io.fencegate.benchmarks.peers.redis.RedisPeer", port);

@@ -41,7 +41,7 @@ public record PeerSystem(
 
     /** Starts its server, and so many processes of its clients. */
     public MeasuredSystem start(final Testbed testbed, final DurabilityClass durability, final int processes)
-            throws IOException, InterruptedException {
+            throws IOException {
         final ServerProcess process = testbed.startPeer(server, durability.isSynced());
         final List<String> command = testbed.installation().java(name, adapter, process.port());
         return new MeasuredSystem(title, List.of(process.handle()), testbed.startLoads(command, processes));

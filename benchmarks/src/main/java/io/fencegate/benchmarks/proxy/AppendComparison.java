@@ -26,13 +26,11 @@ import java.util.concurrent.Callable;
  *
  * @param run of the benchmark
  * @param program the path of {@code redis-benchmark}
- * @param directory for its output
  * @param server the sequencer and the gateway
  * @param proxy their proxy
  * @param redis the other server
  */
-record AppendComparison(
-        Run run, Path program, Path directory, FencegateServer server, ServerProcess proxy, ServerProcess redis) {
+record AppendComparison(Run run, Path program, FencegateServer server, ServerProcess proxy, ServerProcess redis) {
     static final String P50 = "proxy: blocking append, p50";
     static final String RATE = "proxy: appends of 50 connections, 16 in each pipeline";
     static final Goal P50_GOAL = Goal.atMost(1.2);
@@ -84,8 +82,9 @@ record AppendComparison(
         try (RespConnection toProxy = new RespConnection(proxy.port(), ProxyBenchmark.TIMEOUT_MS);
                 RespConnection toRedis = new RespConnection(redis.port(), ProxyBenchmark.TIMEOUT_MS)) {
             final Replies.Lock lock = Replies.lock(toProxy.call("FG.ACQUIRE", name, ProxyBenchmark.TTL_MS));
-            final RedisBenchmark append = benchmark(load, proxy, List.of("FG.APPEND", lock.ticket(), "*", PAYLOAD));
-            final RedisBenchmark script = benchmark(load, redis, loadScript(toRedis, name));
+            final RedisBenchmark append =
+                    new RedisBenchmark(program, load, proxy.port(), List.of("FG.APPEND", lock.ticket(), "*", PAYLOAD));
+            final RedisBenchmark script = new RedisBenchmark(program, load, redis.port(), loadScript(toRedis, name));
             final CompilerTime compilers = new CompilerTime(new MeasuredSystem(name, ours, List.of()));
             while (warmUp.nextBlockNs() > 0 && !run.isStopped()) {
                 warmUp.onBlock(append.block(warmUp.nextBlockNs()), compilers.advanceNs());
@@ -112,13 +111,8 @@ record AppendComparison(
         return List.of("EVALSHA", (String) redis.call("SCRIPT", "LOAD", WRITE), "2", "fence", stream, "1", PAYLOAD);
     }
 
-    private RedisBenchmark benchmark(
-            final RedisBenchmark.Load load, final ServerProcess target, final List<String> command) {
-        return new RedisBenchmark(program, directory.resolve("redis-benchmark.csv"), load, target.port(), command);
-    }
-
     private static Sample sample(final RedisBenchmark benchmark, final long blockNs, final List<ProcessHandle> servers)
-            throws IOException, InterruptedException {
+            throws IOException {
         final long cpuNs = MeasuredSystem.cpuNs(servers);
         final Block block = benchmark.block(blockNs);
         return new Sample(block, (MeasuredSystem.cpuNs(servers) - cpuNs) / (double) block.elapsedNs());

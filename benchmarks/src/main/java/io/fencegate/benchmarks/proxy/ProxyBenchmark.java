@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.peers.server.RedisServer;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Effort;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.testbed.Installation;
@@ -17,7 +18,6 @@ import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
 import io.fencegate.harness.Spread;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class ProxyBenchmark implements Benchmark {
         }
         try (Testbed testbed = new Testbed(installation, run)) {
             final ServerProcess redis = testbed.startPeer(redisServer, false);
-            return new AppendComparison(run, program, testbed.newDirectory(), server, proxy, redis).measure();
+            return new AppendComparison(run, program, server, proxy, redis).measure();
         }
     }
 
@@ -107,12 +107,9 @@ public final class ProxyBenchmark implements Benchmark {
     /** A class histogram begins with a full collection, and has the same form with every collector. */
     private static long liveBytes(final ProcessHandle process) throws IOException {
         final Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        final Process histogram = new ProcessBuilder(
-                        jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram")
-                .redirectErrorStream(true)
-                .start();
-        return find(
-                "Total +\\d+ +(\\d+)", new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        final ProcessBuilder histogram =
+                new ProcessBuilder(jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram");
+        return find("Total +\\d+ +(\\d+)", ProgramOutput.of(histogram).text());
     }
 
     private static long residentBytes(final ProcessHandle process) throws IOException {

@@ -1,23 +1,20 @@
 package io.fencegate.benchmarks.proxy;
 
 import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Runs blocks of {@code redis-benchmark} that repeat one command at one server. One thread. */
 final class RedisBenchmark {
-    private static final long TIMEOUT_S = 120;
     private static final double RATE_FIRST = 2_000;
 
     private final List<String> options;
     private final List<String> command;
-    private final Path output;
     private final int window;
     private double rate = RATE_FIRST;
 
@@ -29,8 +26,7 @@ final class RedisBenchmark {
      */
     record Load(int connections, int depth) {}
 
-    RedisBenchmark(final Path program, final Path output, final Load load, final int port, final List<String> command) {
-        this.output = output;
+    RedisBenchmark(final Path program, final Load load, final int port, final List<String> command) {
         this.command = command;
         window = load.connections * load.depth;
         options = Stream.of(program, "-h", "127.0.0.1", "-p", port, "-c", load.connections, "-P", load.depth, "--csv")
@@ -39,23 +35,14 @@ final class RedisBenchmark {
     }
 
     /** Sends as many commands as the last block's rate allows in that time. The histogram holds only their median. */
-    Block block(final long durationNs) throws IOException, InterruptedException {
+    Block block(final long durationNs) throws IOException {
         // With a multiple of the depth, the program sends exactly this many.
         final long requests = Math.max(1, Math.round(rate * durationNs / 1e9 / window)) * window;
-        final Process process = new ProcessBuilder(Stream.of(options, List.of("-n", Long.toString(requests)), command)
-                        .flatMap(List::stream)
-                        .toList())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
-                throw new WrongResponseException("redis-benchmark did not end: seconds=" + TIMEOUT_S);
-            }
-        } finally {
-            process.destroyForcibly();
-        }
-        final Block block = parse(process.exitValue(), Files.readString(output), requests);
+        final List<String> words = Stream.of(options, List.of("-n", Long.toString(requests)), command)
+                .flatMap(List::stream)
+                .toList();
+        final ProgramOutput output = ProgramOutput.of(new ProcessBuilder(words));
+        final Block block = parse(output.exitCode(), output.text(), requests);
         rate = Math.min(block.rate(), 10 * rate);
         return block;
     }

@@ -1,13 +1,12 @@
 package io.fencegate.benchmarks.report;
 
 import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The machine, JVM and sources of a run. Immutable.
@@ -71,21 +70,12 @@ public record Environment(
     }
 
     private static String git(final String directory, final String... words) {
-        final String[] command = new String[words.length + 3];
-        command[0] = "git";
-        command[1] = "-C";
-        command[2] = directory;
-        System.arraycopy(words, 0, command, 3, words.length);
+        final ProcessBuilder git =
+                new ProcessBuilder("git", "-C", directory).redirectError(ProcessBuilder.Redirect.DISCARD);
+        git.command().addAll(List.of(words));
         try {
-            final Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0 ? output : "";
+            return ProgramOutput.of(git).checked("git");
         } catch (final IOException noGit) {
-            return "";
-        } catch (final InterruptedException stopped) {
-            Thread.currentThread().interrupt();
             return "";
         }
     }

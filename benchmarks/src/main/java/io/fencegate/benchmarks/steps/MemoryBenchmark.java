@@ -71,8 +71,7 @@ public final class MemoryBenchmark implements Benchmark {
         return rows(resources, samples, samplesWanted);
     }
 
-    private static Optional<Sample> sample(final int resources, final Run run)
-            throws IOException, InterruptedException {
+    private static Optional<Sample> sample(final int resources, final Run run) throws IOException {
         final List<String> arguments = List.of("-Xms32m", "-Xmx32m", "-XX:+UseSerialGC", "-XX:+AlwaysPreTouch");
         final String line = ChildJvm.lineOf(arguments, TableMemory.class, List.of(Integer.toString(resources)), run);
         return Optional.ofNullable(line).map(Sample::parse).map(sample -> sample.checked(resources));

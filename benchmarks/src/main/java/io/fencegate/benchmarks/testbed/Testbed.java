@@ -11,6 +11,7 @@ import io.fencegate.benchmarks.peers.server.PeerServer;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.run.PinnedLayout;
+import io.fencegate.benchmarks.run.ProgramOutput;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
 import io.fencegate.benchmarks.run.Transport;
@@ -79,11 +80,12 @@ public final class Testbed implements AutoCloseable {
     }
 
     /** Starts a peer's server. */
-    public ServerProcess startPeer(final PeerServer server, final boolean isSynced)
-            throws IOException, InterruptedException {
+    public ServerProcess startPeer(final PeerServer server, final boolean isSynced) throws IOException {
         final ServerProcess process = add(server.start(newDirectory(), isSynced));
         if (isOneCore) {
-            confine(process.handle());
+            final String pid = Long.toString(process.handle().pid());
+            ProgramOutput.of(new ProcessBuilder(taskset().toString(), "-apc", firstCore(), pid))
+                    .checked("taskset");
         }
         return process;
     }
@@ -139,17 +141,6 @@ public final class Testbed implements AutoCloseable {
                 ? Stream.concat(Stream.of(taskset().toString(), "-c", firstCore()), command.stream())
                         .toList()
                 : command;
-    }
-
-    private static void confine(final ProcessHandle process) throws IOException, InterruptedException {
-        final List<String> command = List.of(taskset().toString(), "-apc", firstCore(), Long.toString(process.pid()));
-        final int exitCode = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor();
-        if (exitCode != 0) {
-            throw new IOException("cannot confine the peer to one core: command=" + command + " exitCode=" + exitCode);
-        }
     }
 
     private static String firstCore() throws IOException {

@@ -1,14 +1,13 @@
 package io.fencegate.benchmarks.peers.server;
 
+import io.fencegate.benchmarks.run.ProgramOutput;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One PostgreSQL with its defaults and a new database. Commits wait for the disk if the run is synced. PostgreSQL
@@ -16,7 +15,6 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PostgresServer implements PeerServer {
     private static final String PROGRAM = "postgres";
-    private static final long INIT_DEADLINE_S = 120;
 
     private final Programs programs;
 
@@ -38,7 +36,7 @@ public final class PostgresServer implements PeerServer {
         final List<String> init = new ArrayList<>(asUser);
         init.addAll(List.of(programs.find("initdb").toString(), "-D", data.toString(), "-A", "trust"));
         init.addAll(List.of("-U", "postgres", "-E", "UTF8", "--locale=C"));
-        initialise(init, directory);
+        ProgramOutput.of(new ProcessBuilder(init).directory(directory.toFile())).checked("initdb");
         final int port = ServerProcess.freePort();
         final List<String> command = new ArrayList<>(asUser);
         command.addAll(List.of(programs.find(PROGRAM).toString(), "-D", data.toString(), "-p", Integer.toString(port)));
@@ -63,27 +61,5 @@ public final class PostgresServer implements PeerServer {
         // Its way to its own directory: what is in there besides stays unreadable.
         Files.setPosixFilePermissions(directory.getParent(), PosixFilePermissions.fromString("rwx--x--x"));
         return List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups");
-    }
-
-    private static void initialise(final List<String> command, final Path directory) throws IOException {
-        final Path log = directory.resolve("initdb.log");
-        final Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            if (!process.waitFor(INIT_DEADLINE_S, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new IOException("initdb failed: said="
-                        + Files.readString(log, StandardCharsets.ISO_8859_1)
-                                .strip()
-                                .replaceAll("\\s+", " "));
-            }
-        } catch (final InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IOException("stopped while initdb runs", stopped);
-        } finally {
-            process.destroyForcibly();
-        }
     }
 }
