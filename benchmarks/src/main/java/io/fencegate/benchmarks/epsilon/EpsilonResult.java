@@ -3,7 +3,6 @@ package io.fencegate.benchmarks.epsilon;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -72,19 +71,15 @@ record EpsilonResult(
 
     private List<Figure> figures() {
         final List<Figure> figures = new ArrayList<>();
-        figures.add(figure("acknowledged", acknowledged, "writes"));
+        figures.add(new Figure("acknowledged", acknowledged, "writes"));
         if (heapAtEnd.isPresent()) {
-            figures.add(figure("heap at the end", heapAtEnd.getAsLong() / MIB, "MiB"));
+            figures.add(new Figure("heap at the end", heapAtEnd.getAsLong() / MIB, "MiB"));
         }
         final long later = acknowledged - wanted / FIRST_PART;
         if (heapAtEnd.isPresent() && heapAtFirst.isPresent() && later > 0) {
             final double grown = heapAtEnd.getAsLong() - heapAtFirst.getAsLong();
-            figures.add(figure("heap per million writes after the first tenth", grown / MIB * 1e6 / later, "MiB"));
+            figures.add(new Figure("heap per million writes after the first tenth", grown / MIB * 1e6 / later, "MiB"));
         }
         return figures;
-    }
-
-    private static Figure figure(final String name, final double value, final String unit) {
-        return new Figure(name, Spread.of(value), unit);
     }
 }

@@ -4,8 +4,6 @@ import com.sun.management.ThreadMXBean;
 import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
-import io.fencegate.benchmarks.measure.Outcome;
-import io.fencegate.harness.Paired;
 import io.fencegate.harness.Spread;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -48,12 +46,6 @@ final class Allocations {
      * fewer than half of them.
      */
     static <T> Measure row(
-            final String what, final Paired<T> pairs, final ToLongFunction<T> bytes, final ToLongFunction<T> messages) {
-        return row(what, pairs.subjects(), pairs.blocksWanted(), bytes, messages);
-    }
-
-    /** The same for blocks that have no baseline. */
-    static <T> Measure row(
             final String what,
             final List<T> blocks,
             final int blocksWanted,
@@ -61,15 +53,12 @@ final class Allocations {
             final ToLongFunction<T> messages) {
         final Goal goal = Goal.atMost(0);
         if (blocks.isEmpty()) {
-            return new Measure("P5", what, goal, Outcome.PARTIAL, List.of(), List.of())
-                    .withNote("stopped before the first pair of blocks");
+            return Measure.withoutBlocks("P5", what, goal);
         }
         final long bytesAll = blocks.stream().mapToLong(bytes).sum();
         final long messagesAll = blocks.stream().mapToLong(messages).sum();
         final double mean = (double) bytesAll / messagesAll;
-        final Spread each = Spread.of(blocks.stream()
-                .mapToDouble(block -> (double) bytes.applyAsLong(block) / messages.applyAsLong(block))
-                .toArray());
+        final Spread each = Spread.of(blocks, block -> (double) bytes.applyAsLong(block) / messages.applyAsLong(block));
         final Spread spread = new Spread(mean, each.min(), each.max());
         final Measure row = Measure.value("P5", what, goal, new Figure("bytes per write", spread, "bytes"))
                 .withNote("mean of all blocks: bytes=" + bytesAll + " writes=" + messagesAll + " blocksWithout="

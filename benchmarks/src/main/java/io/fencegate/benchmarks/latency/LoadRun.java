@@ -12,7 +12,6 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Scratch;
-import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -113,17 +112,13 @@ public final class LoadRun {
     private static List<Figure> figures(final LoopResult result) {
         final Histogram histogram = result.histogram();
         final List<Figure> figures = new ArrayList<>();
-        figures.add(figure("p50", histogram.getValueAtPercentile(50), "ns"));
-        figures.add(figure("p90", histogram.getValueAtPercentile(90), "ns"));
-        figures.add(figure("p99", histogram.getValueAtPercentile(99), "ns"));
-        figures.add(figure("p99.9", histogram.getValueAtPercentile(99.9), "ns"));
-        figures.add(figure("p99.99", histogram.getValueAtPercentile(99.99), "ns"));
-        figures.add(figure("max", histogram.getMaxValue(), "ns"));
-        figures.add(figure("achieved", result.rate(), "writes/s"));
+        figures.add(new Figure("p50", histogram.getValueAtPercentile(50), "ns"));
+        figures.add(new Figure("p90", histogram.getValueAtPercentile(90), "ns"));
+        figures.add(new Figure("p99", histogram.getValueAtPercentile(99), "ns"));
+        figures.add(new Figure("p99.9", histogram.getValueAtPercentile(99.9), "ns"));
+        figures.add(new Figure("p99.99", histogram.getValueAtPercentile(99.99), "ns"));
+        figures.add(new Figure("max", histogram.getMaxValue(), "ns"));
+        figures.add(new Figure("achieved", result.rate(), "writes/s"));
         return figures;
-    }
-
-    private static Figure figure(final String name, final double value, final String unit) {
-        return new Figure(name, Spread.of(value), unit);
     }
 }

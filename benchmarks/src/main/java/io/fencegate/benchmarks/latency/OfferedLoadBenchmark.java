@@ -16,7 +16,6 @@ import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
-import io.fencegate.harness.Spread;
 import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,11 +85,7 @@ public final class OfferedLoadBenchmark implements Benchmark {
 
     /** A missed rate is this benchmark's expected end, not a failure. */
     private static Measure saturated(final Load load, final long rate, final LoopResult result) {
-        return Measure.value(
-                        "",
-                        load.what(rate),
-                        Goal.reported(),
-                        new Figure("achieved", Spread.of(result.rate()), "writes/s"))
+        return Measure.value("", load.what(rate), Goal.reported(), new Figure("achieved", result.rate(), "writes/s"))
                 .withNote("saturated");
     }
 

@@ -156,7 +156,8 @@ public final class RoundTripBenchmark implements Benchmark {
     private Measure allocated(final Paired<Block> pairs, final String whose, final ToLongFunction<Block> bytes) {
         return Allocations.row(
                 "bytes allocated per write, " + transport.name() + ", closed loop: " + whose,
-                pairs,
+                pairs.subjects(),
+                pairs.blocksWanted(),
                 bytes,
                 Block::messages);
     }

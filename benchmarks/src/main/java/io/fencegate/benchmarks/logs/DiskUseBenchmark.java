@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -102,14 +101,12 @@ public final class DiskUseBenchmark extends LogBenchmark {
                         what,
                         Goal.atMost(1.2),
                         new Figure(
-                                "ratio", spread(samples, sample -> sample.usedMib / (limitMib + sample.liveMib)), ""),
-                        new Figure("journal directory", spread(samples, Sample::usedMib), "MiB"),
-                        new Figure("live payload", spread(samples, Sample::liveMib), "MiB"))
+                                "ratio",
+                                Spread.of(samples, sample -> sample.usedMib / (limitMib + sample.liveMib)),
+                                ""),
+                        new Figure("journal directory", Spread.of(samples, Sample::usedMib), "MiB"),
+                        new Figure("live payload", Spread.of(samples, Sample::liveMib), "MiB"))
                 .withNote("one sample a second, over the last quarter of the run");
-    }
-
-    private static Spread spread(final List<Sample> samples, final ToDoubleFunction<Sample> value) {
-        return Spread.of(samples.stream().mapToDouble(value).toArray());
     }
 
     /** The exit code is ignored, because du reports a file that retention removes meanwhile as an error. */

@@ -1,9 +1,9 @@
 package io.fencegate.benchmarks.measure;
 
 import io.fencegate.harness.Paired;
-import io.fencegate.harness.Spread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -37,19 +37,33 @@ public record Measure(String id, String what, Goal goal, Outcome outcome, List<F
             final ToDoubleFunction<? super T> value,
             final Names names,
             final String unit) {
-        final Measure empty = new Measure(id, what, goal, Outcome.PARTIAL, List.of(), List.of());
-        if (pairs.isEmpty()) {
-            return empty.withNote("stopped before the first pair of blocks");
-        }
-        final Spread ratio = pairs.ratio(value);
-        final List<Figure> figures = List.of(
-                new Figure("ratio", ratio, ""),
+        final Supplier<List<Figure>> figures = () -> List.of(
+                new Figure("ratio", pairs.ratio(value), ""),
                 new Figure(names.subject(), pairs.subject(value), unit),
                 new Figure(names.baseline(), pairs.baseline(value), unit));
+        return ofPairs(id, what, goal, pairs, figures);
+    }
+
+    /** Returns the row of figures that need at least one pair of blocks. It is partial if pairs are missing. */
+    public static Measure ofPairs(
+            final String id,
+            final String what,
+            final Goal goal,
+            final Paired<?> pairs,
+            final Supplier<List<Figure>> figures) {
+        if (pairs.isEmpty()) {
+            return withoutBlocks(id, what, goal);
+        }
+        final Measure row = value(id, what, goal, figures.get().toArray(Figure[]::new));
         return pairs.isComplete()
-                ? new Measure(id, what, goal, goal.evaluate(ratio.median()), figures, List.of())
-                : new Measure(id, what, goal, Outcome.PARTIAL, figures, List.of())
-                        .withNote("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
+                ? row
+                : row.partial("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
+    }
+
+    /** Returns the row of a measurement that was stopped before any block counted. */
+    public static Measure withoutBlocks(final String id, final String what, final Goal goal) {
+        return new Measure(
+                id, what, goal, Outcome.PARTIAL, List.of(), List.of("stopped before the first pair of blocks"));
     }
 
     /** Returns the row of figures without a baseline. The goal applies to the first. */

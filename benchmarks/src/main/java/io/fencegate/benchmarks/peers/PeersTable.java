@@ -100,7 +100,7 @@ final class PeersTable {
     }
 
     private static String absolute(final List<Block> blocks, final ToDoubleFunction<Block> value) {
-        return number(Spread.of(blocks.stream().mapToDouble(value).toArray()).median());
+        return number(Spread.of(blocks, value).median());
     }
 
     private static String ratio(final List<Block> peer, final List<Block> ours, final ToDoubleFunction<Block> value) {

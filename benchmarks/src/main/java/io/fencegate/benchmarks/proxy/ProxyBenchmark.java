@@ -16,7 +16,6 @@ import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Replies;
 import io.fencegate.harness.RespConnection;
-import io.fencegate.harness.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,6 +124,6 @@ public final class ProxyBenchmark implements Benchmark {
     }
 
     private static Figure megabytes(final String name, final long bytes) {
-        return new Figure(name, Spread.of(bytes / (double) (1 << 20)), "MB");
+        return new Figure(name, bytes / (double) (1 << 20), "MB");
     }
 }

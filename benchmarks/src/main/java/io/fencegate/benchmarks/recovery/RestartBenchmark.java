@@ -65,7 +65,7 @@ public final class RestartBenchmark implements Benchmark {
                             what,
                             Goal.reported(),
                             new Figure("start", Spread.of(startsMs), "ms"),
-                            new Figure("checkpoint", Spread.of(checkpointMs), "ms"))
+                            new Figure("checkpoint", checkpointMs, "ms"))
                     .withNote("the resources come from the checkpoint; each has a fence and a write");
         }
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ public record Run(
     /** The note of a row that was skipped after Ctrl-C. */
     public static final String NOT_STARTED = "stopped before it began";
 
+    private static final long HISTOGRAM_MAX_NS = TimeUnit.HOURS.toNanos(1);
     private static final int HISTOGRAM_DIGITS = 3;
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -75,6 +77,11 @@ public record Run(
             final String chart, final Names lines, final Paired<T> pairs, final Function<T, Histogram> latencies) {
         save(chart, lines.subject(), pairs.subjects(), latencies);
         save(chart, lines.baseline(), pairs.baselines(), latencies);
+    }
+
+    /** Returns an empty histogram of nanoseconds, which records without allocating. */
+    public static Histogram histogram() {
+        return new Histogram(HISTOGRAM_MAX_NS, HISTOGRAM_DIGITS);
     }
 
     /** Returns the latencies of one or more blocks together. */

@@ -137,8 +137,8 @@ public final class AcquireBenchmark implements Benchmark {
             final HandOver handOver = new HandOver(first, second, RESOURCE);
             final Paired<Histogram> pairs = run.rounds(size.warmups(), size.blocks())
                     .compare(
-                            () -> pair.ofSubject(() -> handOver.run(ClusterPair.histogram()), () -> {
-                                final Histogram times = ClusterPair.histogram();
+                            () -> pair.ofSubject(() -> handOver.run(Run.histogram()), () -> {
+                                final Histogram times = Run.histogram();
                                 for (int i = 0; i < size.handOvers(); i++) {
                                     handOver.run(times);
                                 }
@@ -188,7 +188,7 @@ public final class AcquireBenchmark implements Benchmark {
     /** A block of the baseline: each time is that of some messages one after the other. */
     private static Histogram echoes(final ClusterPair pair, final int count, final int messages) {
         return pair.ofBaseline(() -> {
-            final Histogram times = ClusterPair.histogram();
+            final Histogram times = Run.histogram();
             for (int i = 0; i < count; i++) {
                 final long begunNs = System.nanoTime();
                 for (int j = 0; j < messages; j++) {

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -33,8 +32,6 @@ import org.agrona.concurrent.IdleStrategy;
 final class ClusterPair implements AutoCloseable {
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
     private static final long LEADER_TIMEOUT_MS = 30_000;
-    private static final long HISTOGRAM_MAX_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int HISTOGRAM_DIGITS = 3;
     private static final int AWAKENING = 3;
     private static final long AWAKENING_NS = 3 * Gate.CLUSTER_PARK_NS;
     private static final String NO_LEADER = "none";
@@ -174,11 +171,6 @@ final class ClusterPair implements AutoCloseable {
     /** Returns a new idle strategy like that of the library's blocking calls. The clients of both clusters use it. */
     static IdleStrategy clientIdle() {
         return new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(1));
-    }
-
-    /** Returns an empty histogram of nanoseconds. */
-    static Histogram histogram() {
-        return new Histogram(HISTOGRAM_MAX_NS, HISTOGRAM_DIGITS);
     }
 
     /** Called by the thread of a node that stopped. */

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.sequencer;
 
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import java.time.Duration;
@@ -44,7 +45,7 @@ final class LeaseCycle {
     record Times(Histogram acquire, Histogram renew, Histogram release) {
         /** Nothing yet. */
         static Times empty() {
-            return new Times(ClusterPair.histogram(), ClusterPair.histogram(), ClusterPair.histogram());
+            return new Times(Run.histogram(), Run.histogram(), Run.histogram());
         }
 
         /** Of the baseline, whose messages are all alike. */

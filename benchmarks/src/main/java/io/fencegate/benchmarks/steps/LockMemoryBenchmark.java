@@ -8,7 +8,6 @@ import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
-import io.fencegate.harness.Spread;
 import java.util.List;
 
 /** The heap use of locks in the thread-safe API. {@link LockMemory} measures it, against a server in another process. */
@@ -50,7 +49,6 @@ public final class LockMemoryBenchmark implements Benchmark {
     }
 
     private static Measure row(final String what, final String bytes) {
-        final double[] values = {Math.rint(Double.parseDouble(bytes))};
-        return Measure.value("P11", what, GOAL, new Figure("client", Spread.of(values), "B"));
+        return Measure.value("P11", what, GOAL, new Figure("client", Math.rint(Double.parseDouble(bytes)), "B"));
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.throughput;
 import io.fencegate.benchmarks.local.InProcessGateway;
 import io.fencegate.benchmarks.local.ResponseTimeout;
 import io.fencegate.benchmarks.local.WriteStream;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.benchmarks.throughput.SyncBaseline.Limit;
 import io.fencegate.storage.line.GatewayCounter;
@@ -36,10 +37,10 @@ final class ClosedWriters {
     /** Measures one block, which must have synced at least once. */
     SyncedBlock block(final Limit limit, final BooleanSupplier stopped) {
         gateway.resume();
-        write(new Limit(Limit.RUN_IN, Long.MAX_VALUE), Limit.histogram(), () -> false);
+        write(new Limit(Limit.RUN_IN, Long.MAX_VALUE), Run.histogram(), () -> false);
         LockSupport.parkNanos(SYNC_COUNTED_NS);
         final long syncsBefore = gateway.counter(GatewayCounter.SYNCS);
-        final Histogram latencies = Limit.histogram();
+        final Histogram latencies = Run.histogram();
         final long writes = write(limit, latencies, stopped);
         LockSupport.parkNanos(SYNC_COUNTED_NS);
         gateway.pause();

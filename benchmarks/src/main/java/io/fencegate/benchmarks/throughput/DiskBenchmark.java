@@ -8,7 +8,6 @@ import io.fencegate.benchmarks.measure.Figure;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Measure.Names;
-import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.DiskSpace;
 import io.fencegate.benchmarks.run.Idling;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * P7: writes that are on disk when they are acknowledged, against {@link SyncBaseline} on the same disk.
@@ -113,16 +113,9 @@ public final class DiskBenchmark implements Benchmark {
 
     private static Measure sharing(final int writers, final Paired<SyncedBlock> pairs) {
         final Goal goal = writers == 1 ? Goal.reported() : WRITES_PER_SYNC;
-        final String what = sharingOf(writers);
-        if (pairs.isEmpty()) {
-            return new Measure(ID, what, goal, Outcome.PARTIAL, List.of(), List.of())
-                    .withNote("stopped before the first pair of blocks");
-        }
-        final Measure row = Measure.value(
-                ID, what, goal, new Figure("writes per sync", pairs.subject(SyncedBlock::writesPerSync), "writes"));
-        return pairs.isComplete()
-                ? row
-                : row.partial("stopped after blocks=" + pairs.subjects().size() + " of " + pairs.blocksWanted());
+        final Supplier<List<Figure>> figures =
+                () -> List.of(new Figure("writes per sync", pairs.subject(SyncedBlock::writesPerSync), "writes"));
+        return Measure.ofPairs(ID, sharingOf(writers), goal, pairs, figures);
     }
 
     /** Spins only where each of the three threads has a core. */

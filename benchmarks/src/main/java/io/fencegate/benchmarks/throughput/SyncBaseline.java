@@ -1,11 +1,11 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.fencegate.benchmarks.local.RawQueue;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 import org.agrona.BitUtil;
@@ -53,7 +53,7 @@ final class SyncBaseline implements AutoCloseable {
             write();
             forcing.force(file);
         }
-        final Histogram latencies = Limit.histogram();
+        final Histogram latencies = Run.histogram();
         final long startNs = System.nanoTime();
         long nowNs = startNs;
         long writes = 0;
@@ -91,13 +91,5 @@ final class SyncBaseline implements AutoCloseable {
     record Limit(int writes, long nanos) {
         /** Writes of each writer before those that count: they wake up the threads. */
         static final int RUN_IN = 3;
-
-        private static final long LATENCY_MAX_NS = TimeUnit.MINUTES.toNanos(1);
-        private static final int DIGITS = 3;
-
-        /** For the latencies of a block. */
-        static Histogram histogram() {
-            return new Histogram(LATENCY_MAX_NS, DIGITS);
-        }
     }
 }

@@ -89,7 +89,7 @@ class AcquireBenchmarkTest {
     private static void theLeaseGoesFromClientToClient(final ClusterPair pair) {
         try (FencegateClient first = pair.newClient();
                 FencegateClient second = pair.newClient()) {
-            final Histogram times = ClusterPair.histogram();
+            final Histogram times = Run.histogram();
             final HandOver handOver = new HandOver(first, second, "benchmarks/handed-over");
             handOver.run(times);
             assertEquals(

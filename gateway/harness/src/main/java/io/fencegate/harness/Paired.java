@@ -72,7 +72,7 @@ public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
      * @return median, least and greatest
      */
     public Spread subject(final ToDoubleFunction<? super T> value) {
-        return Spread.of(subjects.stream().mapToDouble(value).toArray());
+        return Spread.of(subjects, value);
     }
 
     /**
@@ -82,6 +82,6 @@ public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
      * @return median, least and greatest
      */
     public Spread baseline(final ToDoubleFunction<? super T> value) {
-        return Spread.of(baselines.stream().mapToDouble(value).toArray());
+        return Spread.of(baselines, value);
     }
 }

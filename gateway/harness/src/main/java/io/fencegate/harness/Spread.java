@@ -1,6 +1,8 @@
 package io.fencegate.harness;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The median, minimum and maximum of some values. Immutable.
@@ -10,12 +12,12 @@ import java.util.Arrays;
  * @param max the greatest
  */
 public record Spread(double median, double min, double max) {
-    /**
-     * Of some values.
-     *
-     * @param values at least one, in any order
-     * @return how they spread
-     */
+    /** Returns the spread of a value of each of at least one sample. */
+    public static <T> Spread of(final List<T> samples, final ToDoubleFunction<? super T> value) {
+        return of(samples.stream().mapToDouble(value).toArray());
+    }
+
+    /** Returns the spread of at least one value, in any order. */
     public static Spread of(final double... values) {
         if (values.length == 0) {
             throw new IllegalArgumentException("nothing was measured");

@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.latency.loop;
 
 import io.fencegate.benchmarks.local.WriteStream;
+import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -12,11 +13,9 @@ import org.agrona.concurrent.NanoClock;
 final class Recording {
     static final long SILENCE_MAX_NS = WriteStream.TIMEOUT_NS;
 
-    private static final long HISTOGRAM_MAX_NS = TimeUnit.HOURS.toNanos(1);
-    private static final int HISTOGRAM_DIGITS = 3;
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Histogram histogram = new Histogram(HISTOGRAM_MAX_NS, HISTOGRAM_DIGITS);
+    private final Histogram histogram = Run.histogram();
     private final NanoClock clock;
     private final IdleStrategy idle;
     private final BooleanSupplier stopped;

@@ -51,7 +51,7 @@ record JobRow(Job job, Job.Target target, String profile, List<JobRun.Result> ou
                 "",
                 pooled.what() + ", worst of starts=" + ours.size(),
                 pooled.goal(),
-                new Figure("ratio", Spread.of(starts.max()), ""),
+                new Figure("ratio", starts.max(), ""),
                 new Figure("ratio of each start", starts, ""),
                 pooled.figures().get(1),
                 pooled.figures().get(2));

@@ -147,8 +147,7 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
         if (millis.isEmpty()) {
             return Measure.skipped("", what, goal, "stopped before the first call that counts");
         }
-        final Spread spread =
-                Spread.of(millis.stream().mapToDouble(Double::doubleValue).toArray());
+        final Spread spread = Spread.of(millis, Double::doubleValue);
         final Measure row = Measure.value("", what, goal, new Figure("time", spread, "ms"));
         return millis.size() == size.blocks().rounds() ? row : row.partial("stopped after calls=" + millis.size());
     }
@@ -166,7 +165,7 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
         }
         // A server that hangs would be idle too.
         firstWrite(JobRun.startClients(testbed, server, Transport.IPC, 1).load());
-        return Measure.value("", what, IDLE_PERCENT, new Figure("CPU", Spread.of(percent), "% of a core"));
+        return Measure.value("", what, IDLE_PERCENT, new Figure("CPU", percent, "% of a core"));
     }
 
     private static Duration cpu(final FencegateServer server) throws IOException {

@@ -15,7 +15,7 @@ public record StepCost(Step step, Spread nanos, double allocatedBytes) {
                 "step " + step.label(),
                 Goal.reported(),
                 new Figure("time", nanos, "ns"),
-                new Figure("allocated", Spread.of(allocatedBytes), "B"));
+                new Figure("allocated", allocatedBytes, "B"));
     }
 
     /** Returns the table of all steps. */
