@@ -42,10 +42,9 @@ final class BenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final IntFunction<List<NamedBenchmark>> catalog;
-    private final Interruption interruption;
 
     @Mixin
-    private RunOptions options;
+    private final RunOptions options;
 
     @Parameters(
             arity = "0..*",
@@ -81,7 +80,7 @@ final class BenchCommand implements Callable<Integer> {
             final Terminal terminal, final IntFunction<List<NamedBenchmark>> catalog, final Interruption interruption) {
         this.terminal = terminal;
         this.catalog = catalog;
-        this.interruption = interruption;
+        options = new RunOptions(terminal, interruption);
     }
 
     @Override
@@ -102,10 +101,7 @@ final class BenchCommand implements Callable<Integer> {
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
         final Idling idling = idle.idling();
         final Runner runner = options.begin(
-                "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT),
-                terminal,
-                interruption,
-                isFull ? dated() : null);
+                "Table of goals, effort=" + effort.name().toLowerCase(Locale.ROOT), isFull ? dated() : null);
         chosen.forEach(benchmark -> runner.run(benchmark, effort, idling));
         return runner.finish();
     }

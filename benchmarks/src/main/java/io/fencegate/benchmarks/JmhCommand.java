@@ -34,11 +34,8 @@ final class JmhCommand implements Callable<Integer> {
     private static final int WARMUPS = 2;
     private static final int ITERATIONS = 5;
 
-    private final Terminal terminal;
-    private final Interruption interruption;
-
     @Mixin
-    private RunOptions options;
+    private final RunOptions options;
 
     @Parameters(
             arity = "0..1",
@@ -58,8 +55,7 @@ final class JmhCommand implements Callable<Integer> {
     private int forks;
 
     JmhCommand(final Terminal terminal, final Interruption interruption) {
-        this.terminal = terminal;
-        this.interruption = interruption;
+        options = new RunOptions(terminal, interruption);
     }
 
     @Override
@@ -67,7 +63,7 @@ final class JmhCommand implements Callable<Integer> {
         options.check("--iteration", iterationMs, 1, 60_000);
         options.check("--forks", forks, 1, 100);
         final List<Step> steps = chosen();
-        final Runner runner = options.begin("Steps of a write", terminal, interruption);
+        final Runner runner = options.begin("Steps of a write");
         runner.run(
                 new NamedBenchmark("steps", "steps of a write", run -> measure(run, steps)),
                 Effort.FULL,

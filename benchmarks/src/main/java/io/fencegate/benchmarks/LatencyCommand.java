@@ -43,11 +43,8 @@ final class LatencyCommand implements Callable<Integer> {
     private static final long RATE_MAX = 100_000_000;
     private static final int SECONDS_MAX = 86_400;
 
-    private final Terminal terminal;
-    private final Interruption interruption;
-
     @Mixin
-    private RunOptions options;
+    private final RunOptions options;
 
     @Mixin
     private IdleOptions idle;
@@ -100,15 +97,14 @@ final class LatencyCommand implements Callable<Integer> {
     private int warmup;
 
     LatencyCommand(final Terminal terminal, final Interruption interruption) {
-        this.terminal = terminal;
-        this.interruption = interruption;
+        options = new RunOptions(terminal, interruption);
     }
 
     @Override
     public Integer call() throws IOException {
         checkAll();
         final Idling idling = idle.idling();
-        final Runner runner = options.begin("Latencies", terminal, interruption);
+        final Runner runner = options.begin("Latencies");
         for (final Load load : loads()) {
             runner.run(new NamedBenchmark(load.what(), load.what(), run -> measure(run, load)), Effort.FULL, idling);
         }

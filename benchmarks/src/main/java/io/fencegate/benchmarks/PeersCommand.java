@@ -46,11 +46,8 @@ final class PeersCommand implements Callable<Integer> {
     private static final double SECONDS_MIN = 0.01;
     private static final double SECONDS_MAX = 600;
 
-    private final Terminal terminal;
-    private final Interruption interruption;
-
     @Mixin
-    private RunOptions options;
+    private final RunOptions options;
 
     @Mixin
     private JobOptions jobs;
@@ -102,8 +99,7 @@ final class PeersCommand implements Callable<Integer> {
     private boolean isInstall;
 
     PeersCommand(final Terminal terminal, final Interruption interruption) {
-        this.terminal = terminal;
-        this.interruption = interruption;
+        options = new RunOptions(terminal, interruption);
     }
 
     @Override
@@ -115,7 +111,7 @@ final class PeersCommand implements Callable<Integer> {
         if (isInstall && !installable.isEmpty()) {
             install(installable);
         }
-        final Runner runner = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
+        final Runner runner = options.begin(isReplicated ? "Replicated peers" : "Peers");
         final Benchmark comparison = benchmark(PeersSize.of(chosen, writers(), length, seconds));
         runner.run(new NamedBenchmark("peers", "the comparison with peers", comparison), Effort.FULL, Idling.fitting());
         return runner.finish(PeersBenchmark.CHART);

@@ -16,6 +16,9 @@ import picocli.CommandLine.Spec;
 
 /** The options of every command that measures: its working directory, and how results are printed and saved. */
 final class RunOptions {
+    private final Terminal terminal;
+    private final Interruption interruption;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -36,18 +39,22 @@ final class RunOptions {
                     + " ${DEFAULT-VALUE}).")
     private Path directory;
 
+    RunOptions(final Terminal terminal, final Interruption interruption) {
+        this.terminal = terminal;
+        this.interruption = interruption;
+    }
+
     /**
      * Begins a run whose report has a title that starts with {@code what}.
      *
      * @throws CommandException if the results directory is not empty
      */
-    Runner begin(final String what, final Terminal terminal, final Interruption interruption) throws IOException {
-        return begin(what, terminal, interruption, null);
+    Runner begin(final String what) throws IOException {
+        return begin(what, null);
     }
 
     /** The same, with the results directory to use if the user named none. */
-    Runner begin(final String what, final Terminal terminal, final Interruption interruption, final Path otherwise)
-            throws IOException {
+    Runner begin(final String what, final Path otherwise) throws IOException {
         try {
             final Report report = new Report(what, results != null ? results : otherwise, terminal, output.json());
             return new Runner(directory, terminal, interruption, report);

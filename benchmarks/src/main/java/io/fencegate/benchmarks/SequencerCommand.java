@@ -29,11 +29,8 @@ final class SequencerCommand implements Callable<Integer> {
     private static final Set<Integer> NODES = Set.of(1, 3, 5);
     private static final int MESSAGES_MAX = 10_000_000;
 
-    private final Terminal terminal;
-    private final Interruption interruption;
-
     @Mixin
-    private RunOptions options;
+    private final RunOptions options;
 
     @Option(names = "--nodes", defaultValue = "3", description = "Nodes in each cluster: 1, 3 or 5 (default: 3).")
     private int nodes;
@@ -57,8 +54,7 @@ final class SequencerCommand implements Callable<Integer> {
     private boolean isAwake;
 
     SequencerCommand(final Terminal terminal, final Interruption interruption) {
-        this.terminal = terminal;
-        this.interruption = interruption;
+        options = new RunOptions(terminal, interruption);
     }
 
     @Override
@@ -68,7 +64,7 @@ final class SequencerCommand implements Callable<Integer> {
         }
         options.check("--sync", fileSyncLevel, 0, 1);
         options.check("--messages", messages, 1, MESSAGES_MAX);
-        final Runner runner = options.begin("Leases", terminal, interruption);
+        final Runner runner = options.begin("Leases");
         final Benchmark leases = run -> AcquireBenchmark.measure(run, nodes, fileSyncLevel, messages);
         runner.run(
                 new NamedBenchmark("sequencer", List.of("P8"), "leases, nodes=" + nodes, leases),
