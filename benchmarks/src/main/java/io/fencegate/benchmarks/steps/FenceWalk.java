@@ -27,17 +27,25 @@ public final class FenceWalk implements AutoCloseable {
 
     /** Opens every resource. {@code successors} has the next handle for each. */
     public FenceWalk(final int[] successors) {
-        fences = new OffHeapFenceTable(successors.length, (long) successors.length * NAME_LENGTH, 1, 42);
+        fences = openAll(successors.length, 1);
         write.payload(new UnsafeBuffer(new byte[0]), 0, 0);
+        for (int handle = 0; handle < successors.length; handle++) {
+            fences.accepted(handle, TOKEN, 1, 0, record.set(1, handle + 1, successors[handle]));
+        }
+    }
+
+    /** Returns a full table in which one session has opened every resource. The names have 24 bytes. */
+    static OffHeapFenceTable openAll(final int resources, final int payloadLengthMax) {
+        final OffHeapFenceTable table =
+                new OffHeapFenceTable(resources, (long) resources * NAME_LENGTH, payloadLengthMax, 42);
         final UnsafeBuffer name = new UnsafeBuffer(new byte[NAME_LENGTH]);
         name.putStringWithoutLengthAscii(0, NAME_HEAD);
         final OpenRequest open = new OpenRequest().name(name, 0, NAME_LENGTH).grant(TOKEN, CLIENT, 0);
-        for (int i = 0; i < successors.length; i++) {
+        for (int i = 0; i < resources; i++) {
             name.putNaturalPaddedIntAscii(NAME_HEAD.length(), NAME_LENGTH - NAME_HEAD.length(), i);
-            final int handle = fences.raise(open);
-            fences.opened(handle, TOKEN, CLIENT, SESSION);
-            fences.accepted(handle, TOKEN, 1, 0, record.set(1, i + 1, successors[handle]));
+            table.opened(table.raise(open), TOKEN, CLIENT, SESSION);
         }
+        return table;
     }
 
     /** Checks a resource's next write, which must be accepted, and returns the handle to check next. */
