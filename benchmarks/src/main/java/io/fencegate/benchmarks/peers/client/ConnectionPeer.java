@@ -40,11 +40,6 @@ public final class ConnectionPeer implements Peer {
     }
 
     @Override
-    public String version() {
-        return "";
-    }
-
-    @Override
     public PeerClient connect() {
         return new Client(FencegateConnection.connect(url));
     }

@@ -48,11 +48,6 @@ public final class FencegatePeer implements Peer {
     }
 
     @Override
-    public String version() {
-        return "";
-    }
-
-    @Override
     public PeerClient connect() {
         final String aeronDirectory = ownDriver == null
                 ? endpoints.get(Settings.CLIENT_AERON_DIRECTORY.name())

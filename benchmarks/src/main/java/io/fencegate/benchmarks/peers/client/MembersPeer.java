@@ -31,11 +31,6 @@ public final class MembersPeer implements Peer {
     }
 
     @Override
-    public String version() {
-        return "";
-    }
-
-    @Override
     public PeerClient connect() {
         return new Client(FencegateClient.connect(ClientConfig.of(driver.aeronDirectoryName())
                 .withGateway(channel)

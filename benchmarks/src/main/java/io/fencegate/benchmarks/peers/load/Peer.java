@@ -2,8 +2,10 @@ package io.fencegate.benchmarks.peers.load;
 
 /** A system that others fence their writes with, as its clients see it. One thread makes the connections. */
 public interface Peer extends AutoCloseable {
-    /** The running server's version. @return as the server tells it @throws Exception if it does not answer */
-    String version() throws Exception;
+    /** Returns the version that the server reports. It is empty for Fencegate, whose commit the report has. */
+    default String version() throws Exception {
+        return "";
+    }
 
     /**
      * Connects one more client.
