@@ -6,12 +6,12 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Two subjects, block by block. A figure is the median of the ratios of neighbouring blocks, because two blocks of one
- * minute share the noise of that minute. Immutable.
+ * The blocks of a system under test and of its baseline. A figure is the median of the ratios of neighbouring blocks,
+ * because those share the same noise. Immutable.
  *
- * @param <T> what one block yields
- * @param subjects the blocks of the one whose cost is asked for
- * @param baselines the blocks of the other, each measured beside the one of the same index
+ * @param <T> the result of one block
+ * @param subjects the blocks of the system under test
+ * @param baselines the blocks of the baseline, each measured beside the one of the same index
  * @param blocksWanted how many of each there should be; fewer were measured if the run was stopped
  */
 public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
@@ -25,22 +25,17 @@ public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
         }
     }
 
-    /** Whether the run went to its end. @return false if it was stopped before */
+    /** Returns false if the run was stopped early. */
     public boolean isComplete() {
         return subjects.size() == blocksWanted;
     }
 
-    /** Whether there is nothing to tell. @return true if not even one pair of blocks was measured */
+    /** Returns whether no pair of blocks was measured. */
     public boolean isEmpty() {
         return subjects.isEmpty();
     }
 
-    /**
-     * Some of the pairs, as if no others had been wanted; if the run was stopped it stays so.
-     *
-     * @param fits tells of both blocks of a pair whether it is one of them
-     * @return those pairs, in the same order
-     */
+    /** Returns the pairs whose blocks both fit, in order. The result is complete if this is. */
     public Paired<T> where(final Predicate<? super T> fits) {
         final int[] fitting = IntStream.range(0, subjects.size())
                 .filter(i -> fits.test(subjects.get(i)) && fits.test(baselines.get(i)))
@@ -51,12 +46,7 @@ public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
                 isComplete() ? fitting.length : blocksWanted);
     }
 
-    /**
-     * The ratio of the two, and how far it spreads over the blocks.
-     *
-     * @param value of a block
-     * @return median, least and greatest
-     */
+    /** Returns the spread of the system's value divided by the baseline's. */
     public Spread ratio(final ToDoubleFunction<? super T> value) {
         final double[] ratios = new double[subjects.size()];
         for (int i = 0; i < ratios.length; i++) {
@@ -65,22 +55,12 @@ public record Paired<T>(List<T> subjects, List<T> baselines, int blocksWanted) {
         return Spread.of(ratios);
     }
 
-    /**
-     * The absolute values of the one whose cost is asked for.
-     *
-     * @param value of a block
-     * @return median, least and greatest
-     */
+    /** Returns the spread of the system's values. */
     public Spread subject(final ToDoubleFunction<? super T> value) {
         return Spread.of(subjects, value);
     }
 
-    /**
-     * The absolute values of the other.
-     *
-     * @param value of a block
-     * @return median, least and greatest
-     */
+    /** Returns the spread of the baseline's values. */
     public Spread baseline(final ToDoubleFunction<? super T> value) {
         return Spread.of(baselines, value);
     }

@@ -8,16 +8,16 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * What one block of a closed loop took.
+ * The result of one block of a load.
  *
  * @param elapsedNs from the start of the first writer to the end of the last
- * @param histogram of each exchange, in nanoseconds; one count an exchange
+ * @param histogram the nanoseconds of each exchange
  */
 public record Block(long elapsedNs, Histogram histogram) {
     private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
     private static final int DIGITS = 3;
 
-    /** An empty histogram as all blocks have it. @return up to two minutes */
+    /** Returns an empty histogram for latencies of up to two minutes. */
     public static Histogram emptyHistogram() {
         return new Histogram(NANOS_MAX, DIGITS);
     }
@@ -32,27 +32,27 @@ public record Block(long elapsedNs, Histogram histogram) {
         return new Block(blocks.stream().mapToLong(Block::elapsedNs).sum() / blocks.size(), all);
     }
 
-    /** How many exchanges there were. @return a count */
+    /** Returns the number of exchanges. */
     public long exchanges() {
         return histogram.getTotalCount();
     }
 
-    /** How many exchanges a second all writers made together. @return a rate */
+    /** Returns the exchanges per second of all writers together. */
     public double rate() {
         return exchanges() * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
     }
 
-    /** Half of the exchanges took no longer. @return microseconds */
+    /** Returns the median latency in microseconds. */
     public double p50Us() {
         return histogram.getValueAtPercentile(50) / 1e3;
     }
 
-    /** Of a hundred exchanges one took longer. @return microseconds */
+    /** Returns the 99th percentile of the latency in microseconds. */
     public double p99Us() {
         return histogram.getValueAtPercentile(99) / 1e3;
     }
 
-    /** As one line for another process. @return two words */
+    /** Encodes the block as two words, for another process. */
     public String toWords() {
         final ByteBuffer bytes = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
         final int length = histogram.encodeIntoCompressedByteBuffer(bytes);
@@ -61,12 +61,7 @@ public record Block(long elapsedNs, Histogram histogram) {
         return elapsedNs + " " + Base64.getEncoder().encodeToString(encoded);
     }
 
-    /**
-     * Reads what {@link #toWords} wrote.
-     *
-     * @param words two of them
-     * @return the block
-     */
+    /** Decodes the result of {@link #toWords}. */
     public static Block ofWords(final String words) {
         final String[] parts = words.split(" ");
         if (parts.length != 2) {

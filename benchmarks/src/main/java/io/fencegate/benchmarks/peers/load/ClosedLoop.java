@@ -14,9 +14,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Writers that each wait for the answer before they send the next message: one thread a writer, the same threads in every
- * block. All begin together; each ends with the exchange in which the time is up, and that exchange counts. Before them, a
- * tenth of the time is spent on exchanges that are checked and not counted: they wake up what slept since the last block.
+ * A closed loop of blocking writers, each with its own thread for all blocks. They start together, and each ends with
+ * the exchange in which the time runs out, which counts. A tenth of the time is first spent on exchanges that are
+ * checked but not counted, to wake the threads. An exception from an exchange invalidates the block.
  */
 public final class ClosedLoop implements AutoCloseable {
     private static final int UNCOUNTED_PART = 10;
@@ -25,14 +25,14 @@ public final class ClosedLoop implements AutoCloseable {
     private final List<? extends Exchange> writers;
     private final ExecutorService threads;
 
-    /** One message and its checked answer. One thread. */
+    /** One request and its checked response. One thread. */
     @FunctionalInterface
     public interface Exchange {
-        /** Sends, waits, checks. @throws Exception if the answer is not the right one */
+        /** Sends a request and waits for the response. Throws if that is wrong. */
         void exchange() throws Exception;
     }
 
-    /** Starts nothing yet. @param writers at least one */
+    /** Creates a loop of at least one writer. */
     public ClosedLoop(final List<? extends Exchange> writers) {
         this.writers = List.copyOf(writers);
         threads = Executors.newFixedThreadPool(writers.size(), work -> {
@@ -42,13 +42,7 @@ public final class ClosedLoop implements AutoCloseable {
         });
     }
 
-    /**
-     * Measures one block.
-     *
-     * @param durationNs how long the writers begin new exchanges, at least one each
-     * @return what it took
-     * @throws Exception whatever an exchange throws: then the block is void
-     */
+    /** Measures one block of back-to-back exchanges, at least one for each writer. */
     public Block run(final long durationNs) throws Exception {
         return run(durationNs, 0);
     }
@@ -56,10 +50,7 @@ public final class ClosedLoop implements AutoCloseable {
     /**
      * Measures one block in which each writer sleeps between its exchanges. An exchange is timed from when it is sent.
      *
-     * @param durationNs how long the writers begin new exchanges, at least one each
-     * @param rate exchanges a second of each writer; 0 for back to back
-     * @return what it took
-     * @throws Exception whatever an exchange throws: then the block is void
+     * @param rate exchanges per second of each writer; 0 for back to back
      */
     public Block run(final long durationNs, final int rate) throws Exception {
         final long intervalNs = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;

@@ -15,11 +15,11 @@ public final class FuturePipeline implements Pipeline {
     /** Starts one write. */
     @FunctionalInterface
     public interface AsyncWrite {
-        /** Sends it. @param payload may be kept @return whether it was accepted @throws Exception if it is not sent */
+        /** Sends a payload, which may be kept. The result is whether it was accepted. */
         Future<Boolean> start(byte[] payload) throws Exception;
     }
 
-    /** Creates a pipeline. @param write the library's call */
+    /** Creates a pipeline over a library's call. */
     public FuturePipeline(final AsyncWrite write) {
         this.write = write;
     }

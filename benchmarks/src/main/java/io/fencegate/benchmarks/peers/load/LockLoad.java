@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A client that acquires a lock and gives it back, over and over, and a second one that must not get it meanwhile. Each
- * grant's number must be higher than all before, whoever got it. One thread at a time.
+ * A client that repeatedly acquires and releases a lock, and a second one that must not get it meanwhile. Each token
+ * must be higher than all earlier ones of both. One thread at a time.
  */
 final class LockLoad implements AutoCloseable {
     private final PeerLock first;
@@ -13,24 +13,14 @@ final class LockLoad implements AutoCloseable {
     private final ClosedLoop loop;
     private long highest = Long.MIN_VALUE;
 
-    /**
-     * Acquires nothing yet.
-     *
-     * @param first whose turns are measured; belongs to the caller, as the other one does
-     * @param second the same lock as another client sees it
-     */
+    /** Takes the same lock of two clients, and measures the first. The caller closes both. */
     public LockLoad(final PeerLock first, final PeerLock second) {
         this.first = first;
         this.second = second;
         loop = new ClosedLoop(List.of(this::turn));
     }
 
-    /**
-     * Shows that the lock excludes: the second client is refused while the first holds it, and the other way round.
-     *
-     * @throws WrongReplyException if both hold it, or a later grant is not higher
-     * @throws Exception if there is another answer, or none
-     */
+    /** Checks that each client is refused while the other holds the lock, or throws a {@link WrongReplyException}. */
     public void contend() throws Exception {
         rise(first.acquire());
         mustBeRefused(second);
@@ -45,13 +35,7 @@ final class LockLoad implements AutoCloseable {
         turn();
     }
 
-    /**
-     * Measures one block; an exchange is acquire and release.
-     *
-     * @param durationNs how long new exchanges begin
-     * @return what it took
-     * @throws Exception whatever an exchange throws: then the block is void
-     */
+    /** Measures one block, in which an exchange is an acquire and a release. */
     public Block run(final long durationNs) throws Exception {
         return loop.run(durationNs);
     }

@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.peers.load;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** What a writer writes: its own number and the number of the message, at both ends of as many bytes as asked for. One thread. */
+/** A writer's payload, with the numbers of the writer and of the message at both ends. One thread. */
 final class Payload {
     static final int LENGTH_MIN = 2 * Long.BYTES;
 
@@ -24,7 +24,7 @@ final class Payload {
         view = ByteBuffer.wrap(bytes);
     }
 
-    /** The next message. @return the same array each time */
+    /** Returns the next message, in the same array each time. */
     byte[] next() {
         number++;
         view.putLong(0, writer | number);
@@ -42,7 +42,7 @@ final class Payload {
         }
     }
 
-    /** Whether the peer holds the message of this moment. */
+    /** Checks that what was read is the latest message. */
     void check(final byte[] read) {
         if (!Arrays.equals(bytes, read)) {
             throw new WrongReplyException("what was read is not what was written last: length=" + bytes.length

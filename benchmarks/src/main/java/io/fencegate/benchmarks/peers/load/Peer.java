@@ -1,18 +1,13 @@
 package io.fencegate.benchmarks.peers.load;
 
-/** A system that others fence their writes with, as its clients see it. One thread makes the connections. */
+/** The adapter of a system with fenced writes. Calls throw if its server cannot be reached. One thread. */
 public interface Peer extends AutoCloseable {
     /** Returns the version that the server reports. It is empty for Fencegate, whose commit the report has. */
     default String version() throws Exception {
         return "";
     }
 
-    /**
-     * Connects one more client.
-     *
-     * @return the connection, which one thread at a time uses
-     * @throws Exception if the server cannot be reached
-     */
+    /** Connects one more client. */
     PeerClient connect() throws Exception;
 
     /**

@@ -2,25 +2,12 @@ package io.fencegate.benchmarks.peers.load;
 
 import java.util.OptionalLong;
 
-/** One connection to a peer. One thread at a time. */
+/** One connection to a peer. Calls throw if the server refuses or cannot be reached. One thread at a time. */
 public interface PeerClient extends AutoCloseable {
-    /**
-     * Begins to write under a token, and shuts out everybody who opened the resource with a lower one.
-     *
-     * @param resource whose writes are fenced
-     * @param token higher than every token of this resource before
-     * @return the way to write under this token
-     * @throws Exception if the server refuses, or cannot be reached
-     */
+    /** Opens a resource under a token above all of its earlier ones, and so fences out their holders. */
     FencedWrites open(String resource, long token) throws Exception;
 
-    /**
-     * What was written last.
-     *
-     * @param resource that was written
-     * @return the payload
-     * @throws Exception if there is none, or the server cannot be reached
-     */
+    /** Returns a resource's last payload, and throws if it has none. */
     byte[] read(String resource) throws Exception;
 
     /** Returns how many records a resource has, or nothing if the peer keeps only the last value. */
@@ -28,13 +15,7 @@ public interface PeerClient extends AutoCloseable {
         return OptionalLong.empty();
     }
 
-    /**
-     * A lock that yields what fences a write: a token, a revision, a version.
-     *
-     * @param name of the lock
-     * @return the lock, not held yet
-     * @throws Exception if the server cannot be reached
-     */
+    /** Returns a lock that is not held yet. Its grants have a token, such as a revision or a version. */
     default PeerLock lock(final String name) throws Exception {
         throw new UnsupportedOperationException("this peer grants no locks");
     }

@@ -52,26 +52,14 @@ public final class PeerLoad {
         this.peer = peer;
     }
 
-    /**
-     * Runs a peer's adapter as a process, on standard input and output; what libraries print goes to standard error.
-     *
-     * @param peer connected as its adapter knows how; closed at the end
-     * @throws Exception if input or output fail
-     */
+    /** Serves commands on standard input and output. What libraries print goes to standard error. */
     public static void serveProcess(final Peer peer) throws Exception {
         final PrintStream answers = System.out;
         System.setOut(System.err);
         serve(peer, System.in, answers);
     }
 
-    /**
-     * Answers until the input ends.
-     *
-     * @param peer that is loaded; closed at the end
-     * @param input of commands
-     * @param answers one line a command
-     * @throws Exception if the peer cannot be closed
-     */
+    /** Responds to each command with one line until the input ends, and then closes the peer. */
     public static void serve(final Peer peer, final InputStream input, final PrintStream answers) throws Exception {
         final PeerLoad load = new PeerLoad(peer);
         try {

@@ -2,22 +2,12 @@ package io.fencegate.benchmarks.peers.load;
 
 import java.util.OptionalLong;
 
-/** A lock of a peer, or a lease of ours, as one client holds it. One thread at a time, from acquire to release the same. */
+/** One client's lock or lease. The same thread acquires and releases it. Calls throw on an unexpected response. */
 public interface PeerLock extends AutoCloseable {
-    /**
-     * Waits for it.
-     *
-     * @return a number that fences: higher than that of every grant before
-     * @throws Exception if it is not granted
-     */
+    /** Waits for the lock, and returns a token above that of every earlier grant. */
     long acquire() throws Exception;
 
-    /**
-     * Acquires it unless somebody else holds it.
-     *
-     * @return the number as of {@link #acquire}; empty if it was not granted within a moment: then it is not wanted any more
-     * @throws Exception if there was another answer, or none
-     */
+    /** Returns the token of a grant, or withdraws the request and returns nothing if it is not granted promptly. */
     OptionalLong tryAcquire() throws Exception;
 
     /** Writes to the resource of the lock's name under the current grant, and returns whether that was accepted. */
@@ -25,7 +15,7 @@ public interface PeerLock extends AutoCloseable {
         throw new UnsupportedOperationException("this peer's adapter has no writes under a lock");
     }
 
-    /** Gives it back. @throws Exception if it was lost */
+    /** Releases the lock, and throws if it was lost. */
     void release() throws Exception;
 
     @Override

@@ -2,12 +2,7 @@ package io.fencegate.benchmarks.peers.load;
 
 /** Fenced writes that are sent without waiting for earlier responses. One thread. */
 public interface Pipeline {
-    /**
-     * Sends a write.
-     *
-     * @param payload to write; not kept
-     * @throws Exception if it cannot be sent
-     */
+    /** Sends a write, or throws if it cannot. The payload is not kept. */
     void send(byte[] payload) throws Exception;
 
     /**

@@ -2,11 +2,11 @@ package io.fencegate.benchmarks.peers.load;
 
 import java.io.IOException;
 
-/** How long a server in a JVM of its own runs: no longer than the rig that started it, whatever happens to that. */
+/** Keeps a server's JVM from outliving the benchmark that started it. */
 public final class ServerLife {
     private ServerLife() {}
 
-    /** Ends this process when its input does, from a thread of its own. Called first of all. */
+    /** Starts a thread that halts this process when its standard input ends. Call it first. */
     public static void endWithInput() {
         final Thread thread = new Thread(ServerLife::await, "end-with-input");
         thread.setDaemon(true);
@@ -16,12 +16,12 @@ public final class ServerLife {
     private static void await() {
         try {
             while (System.in.read() >= 0) {
-                // Nobody has anything to say but the end.
+                // Only the end of the input matters.
             }
         } catch (final IOException broken) {
-            // As good as the end.
+            // A broken input has ended too.
         }
-        // Its files go with it: nothing needs to be put in order.
+        // The benchmark deletes its files, so it needs no orderly shutdown.
         Runtime.getRuntime().halt(0);
     }
 }
