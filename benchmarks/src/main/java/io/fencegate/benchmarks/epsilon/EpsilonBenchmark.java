@@ -24,7 +24,6 @@ import java.util.OptionalLong;
  */
 public final class EpsilonBenchmark implements Benchmark {
     private static final int MESSAGE_LENGTH = 64;
-    private static final int OFFERS_PER_TURN = 64;
     private static final int TURNS_PER_LOOK = 256;
     private static final long WRITES_PER_TELL = 250_000;
 
@@ -99,7 +98,7 @@ public final class EpsilonBenchmark implements Benchmark {
         long toldAt = stream.acknowledged();
         int turns = 0;
         while (stream.acknowledged() < last) {
-            final int workCount = stream.offerUpTo(Math.min(last, stream.offered() + OFFERS_PER_TURN)) + stream.poll();
+            final int workCount = stream.pump(last);
             turns++;
             if (turns % TURNS_PER_LOOK == 0 && (run.isStopped() || !gateway.isAlive())) {
                 return false;

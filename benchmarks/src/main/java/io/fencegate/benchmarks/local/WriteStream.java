@@ -5,7 +5,6 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
-import io.fencegate.client.WriteListener;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -20,10 +19,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * so at least 16. Every response must be ACCEPTED, for the next sequence, in the first response's generation, and at a
  * higher position than the last. Client thread.
  */
-public final class WriteStream implements WriteListener, AutoCloseable {
+public final class WriteStream implements StrictListener, AutoCloseable {
     /** Shared disks stall for seconds. Such a stall is to count as latency, and not to end the session. */
     public static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
+    private static final int OFFERS_PER_POLL = 64;
     private static final int ANSWERS_PER_POLL = 64;
     private static final long TTL_MS = 60_000;
 
@@ -91,6 +91,11 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         return count;
     }
 
+    /** Runs one duty cycle of a pipeline that ends with this sequence, and returns the work count. */
+    public int pump(final long last) {
+        return offerUpTo(Math.min(last, offered + OFFERS_PER_POLL)) + poll();
+    }
+
     /** Checks the responses that have arrived, and returns the work count. */
     public int poll() {
         return writer.poll(this, ANSWERS_PER_POLL);
@@ -141,27 +146,6 @@ public final class WriteStream implements WriteListener, AutoCloseable {
         acknowledged = sequence;
         position = itsPosition;
         onResponse.run();
-    }
-
-    @Override
-    public void onRefused(
-            final long sequence,
-            final Verdict verdict,
-            final long fenceToken,
-            final long fenceClientId,
-            final long sequenceExpected) {
-        throw new WrongResponseException("sequence=" + sequence + " verdict=" + verdict + " fenceToken=" + fenceToken
-                + " sequenceExpected=" + sequenceExpected);
-    }
-
-    @Override
-    public void onInDoubt(final long sequence, final Verdict verdict, final long fenceToken, final long fenceClientId) {
-        throw new WrongResponseException("sequence=" + sequence + " in doubt, verdict=" + verdict);
-    }
-
-    @Override
-    public void onTimedOut(final long sequence) {
-        throw new WrongResponseException("sequence=" + sequence + " timed out");
     }
 
     @Override

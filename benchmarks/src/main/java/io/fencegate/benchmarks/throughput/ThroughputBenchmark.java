@@ -41,7 +41,6 @@ public final class ThroughputBenchmark implements Benchmark {
     private static final int MESSAGE_LENGTH = 64;
     private static final int LONG_MESSAGE_LENGTH = 1024;
     private static final int RUN_IN_PART = 10;
-    private static final int OFFERS_PER_TURN = 64;
 
     private final DiskSpace diskSpace;
 
@@ -142,7 +141,7 @@ public final class ThroughputBenchmark implements Benchmark {
         final long first = stream.acknowledged();
         long last = first + writes;
         while (stream.acknowledged() < last) {
-            final int workCount = stream.offerUpTo(Math.min(last, stream.offered() + OFFERS_PER_TURN)) + stream.poll();
+            final int workCount = stream.pump(last);
             gateway.checkAlive();
             timeout.after(workCount);
             if (stopped.getAsBoolean()) {

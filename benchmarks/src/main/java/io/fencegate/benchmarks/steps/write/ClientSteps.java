@@ -1,10 +1,10 @@
 package io.fencegate.benchmarks.steps.write;
 
+import io.fencegate.benchmarks.local.StrictListener;
 import io.fencegate.benchmarks.run.WrongResponseException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.WriteListener;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
@@ -263,7 +263,7 @@ public class ClientSteps {
     }
 
     /** Checks that each write is accepted, once and in order. */
-    private static final class Listener implements WriteListener {
+    private static final class Listener implements StrictListener {
         private long offered;
         private long accepted;
         private long turns;
@@ -274,27 +274,6 @@ public class ClientSteps {
                 throw new WrongResponseException(
                         "acknowledged=" + sequence + " expected=" + accepted + " verdict=" + verdict);
             }
-        }
-
-        @Override
-        public void onRefused(
-                final long sequence,
-                final Verdict verdict,
-                final long fenceToken,
-                final long fenceClientId,
-                final long sequenceExpected) {
-            throw new WrongResponseException("refused=" + sequence + " verdict=" + verdict);
-        }
-
-        @Override
-        public void onInDoubt(
-                final long sequence, final Verdict verdict, final long fenceToken, final long fenceClientId) {
-            throw new WrongResponseException("inDoubt=" + sequence + " verdict=" + verdict);
-        }
-
-        @Override
-        public void onTimedOut(final long sequence) {
-            throw new WrongResponseException("timedOut=" + sequence);
         }
     }
 
