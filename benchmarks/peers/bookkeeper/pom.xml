@@ -5,9 +5,9 @@
 
     <parent>
         <groupId>io.fencegate</groupId>
-        <artifactId>fencegate-parent</artifactId>
+        <artifactId>fencegate-peers</artifactId>
         <version>0.1.0-SNAPSHOT</version>
-        <relativePath>../../../pom.xml</relativePath>
+        <relativePath>../pom.xml</relativePath>
     </parent>
 
     <artifactId>fencegate-peer-bookkeeper</artifactId>
@@ -15,7 +15,7 @@
     <description>BookKeeper, a bookie with its ZooKeeper, and its client</description>
 
     <properties>
-        <peer.lib>${root.directory}/benchmarks/target/peers/bookkeeper/lib</peer.lib>
+        <peer.name>bookkeeper</peer.name>
     </properties>
 
     <dependencyManagement>
@@ -52,34 +52,10 @@
             <artifactId>slf4j-jdk14</artifactId>
             <version>${slf4j.version}</version>
         </dependency>
-        <dependency>
-            <groupId>org.hdrhistogram</groupId>
-            <artifactId>HdrHistogram</artifactId>
-        </dependency>
     </dependencies>
 
     <build>
-        <directory>${root.directory}/benchmarks/target/peers/bookkeeper/build</directory>
         <plugins>
-            <plugin>
-                <!-- The load is the benchmarks' own, compiled once more: this project cannot depend on a module of the build. -->
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>load</id>
-                        <phase>generate-sources</phase>
-                        <goals>
-                            <goal>add-source</goal>
-                        </goals>
-                        <configuration>
-                            <sources>
-                                <source>${root.directory}/benchmarks/src/main/java</source>
-                            </sources>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
@@ -89,35 +65,7 @@
                         <arg>-Xlint:all,-path,-processing,-classfile</arg>
                         <arg>-Werror</arg>
                     </compilerArgs>
-                    <includes>
-                        <include>io/fencegate/benchmarks/peers/load/*.java</include>
-                        <include>io/fencegate/benchmarks/peers/bookkeeper/*.java</include>
-                    </includes>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <outputDirectory>${peer.lib}</outputDirectory>
-                </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>libraries</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy-dependencies</goal>
-                        </goals>
-                        <configuration>
-                            <includeScope>runtime</includeScope>
-                            <outputDirectory>${peer.lib}</outputDirectory>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>
