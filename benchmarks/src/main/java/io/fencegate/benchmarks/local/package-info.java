@@ -1,2 +1,2 @@
-/** Parts that run in the benchmark's own JVM: a gateway, checked writes to it, and the waits of their threads. */
+/** Parts that run in the benchmark's own JVM: a media driver, a gateway, checked writes, and the waits of threads. */
 package io.fencegate.benchmarks.local;

@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** Runs a class of this module in its own JVM, which never outlives the call. */
 final class ChildJvm {
-
     private ChildJvm() {}
 
     /**

@@ -1,2 +1,2 @@
-/** The systems whose round trip is measured: a gateway and its baseline, on the same driver and disk. */
+/** What the latency benchmarks run besides the in-process gateway: echoes, idle sessions, members and writers. */
 package io.fencegate.benchmarks.latency.system;

@@ -16,7 +16,6 @@ import org.agrona.CloseHelper;
  * helper thread runs it while streams are opened and closed.
  */
 final class StepDriver implements AutoCloseable {
-
     private static final String CHANNEL = "aeron:ipc";
     private static final int STREAM_ID = 9100;
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
