@@ -82,6 +82,9 @@ public final class InProcessDriver implements AutoCloseable {
                 Transport.IPC,
                 context(directory, ThreadingMode.INVOKER)
                         .ipcTermBufferLength(TERM_LENGTH)
+                        // A client without a thread is not serviced while its owner opens a journal.
+                        .clientLivenessTimeoutNs(WriteStream.TIMEOUT_NS)
+                        .publicationUnblockTimeoutNs(2 * WriteStream.TIMEOUT_NS)
                         .dirDeleteOnStart(true));
     }
 
