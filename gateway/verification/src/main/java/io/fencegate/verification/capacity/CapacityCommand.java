@@ -1,15 +1,11 @@
 package io.fencegate.verification.capacity;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.harness.TestCommand;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos capacity}: what as many leases as a sequencer may hold do to it. */
@@ -27,17 +23,12 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 leases were kept and expired correctly, with no leader change; 2 usage"
                     + " error; 4 a check failed."
         })
-public final class CapacityCommand implements Callable<Integer> {
+public final class CapacityCommand extends TestCommand {
     private static final long BYTES_PER_LEASE_MAX = 1_500;
     private static final int NAME_LENGTH_MIN = 9;
     private static final int NAME_LENGTH_MAX = 128;
     private static final int LEASES_MAX = 9_000_000;
     private static final int WORK_PER_TICK_MAX = 1_000;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Option(
             names = "--leases",
@@ -72,37 +63,30 @@ public final class CapacityCommand implements Callable<Integer> {
     @Option(names = "--keep", paramLabel = "DIR", description = "Run in this new directory and keep it afterwards.")
     private Path keep;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public CapacityCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
         final Load load = load();
-        terminal.printNotice("filling the state machine with " + leases + " leases, then expiring them ...");
+        printNotice("filling the state machine with " + leases + " leases, then expiring them ...");
         final ServiceFigures service = new ServiceRun(load).run();
         print(CapacityTable.rows(load, service));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
             try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-capacity-")) {
                 final ClusterRun run = new ClusterRun(load, nodes, deployment.directory());
-                terminal.printNotice("filling a cluster, then restarting it from a snapshot ...");
+                printNotice("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();
                 print(CapacityTable.rows(nodes, load, cluster));
                 holds &= cluster.termsLost() == 0 && cluster.leasesLoaded() == leases;
-                terminal.printNotice("filling a cluster, then expiring all leases at once ...");
+                printNotice("filling a cluster, then expiring all leases at once ...");
                 print(CapacityTable.rows(run.expire(cluster.fillNs())));
             }
         }
-        return (holds ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        return exitCode(holds);
     }
 
     private Load load() {
@@ -113,25 +97,20 @@ public final class CapacityCommand implements Callable<Integer> {
                 || holders > leases
                 || nameLength < NAME_LENGTH_MIN
                 || nameLength > NAME_LENGTH_MAX) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "invalid load: --leases " + leases + " --clients " + holders + " --name-length " + nameLength
-                            + "; use 1 to " + LEASES_MAX
-                            + " leases, at most one client per lease, and names of 9 to 128 bytes");
+            throw usage("invalid load: --leases " + leases + " --clients " + holders + " --name-length " + nameLength
+                    + "; use 1 to " + LEASES_MAX
+                    + " leases, at most one client per lease, and names of 9 to 128 bytes");
         }
         final long needed = leases * BYTES_PER_LEASE_MAX * (serviceOnly ? 1 : nodes);
         final long there = Runtime.getRuntime().maxMemory();
         if (needed > there) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the heap is too small for this many leases: needed=" + needed + " available=" + there
-                            + "; set FENCEGATE_JVM_ARGS=-Xmx" + (needed >> 30) + "g or more");
+            throw usage("the heap is too small for this many leases: needed=" + needed + " available=" + there
+                    + "; set FENCEGATE_JVM_ARGS=-Xmx" + (needed >> 30) + "g or more");
         }
         return new Load(leases, holders, nameLength);
     }
 
     private void print(final List<CapacityTable.Row> rows) {
-        rows.forEach(row -> terminal.print(output.json() ? row.json().toString() : row.line()));
-        terminal.flush();
+        rows.forEach(row -> print(isJson() ? row.json().toString() : row.line()));
     }
 }

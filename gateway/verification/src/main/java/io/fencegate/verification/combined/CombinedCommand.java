@@ -4,14 +4,13 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.host.Installation;
@@ -25,6 +24,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos combined}: the packaged product's features used together, against a model of its contents. */
@@ -67,24 +67,21 @@ public final class CombinedCommand extends IsolatedCommand {
             description = "Save the logs, disks and backups of a failed round in this new directory.")
     private Path keep;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    @Mixin
+    private SeedOption seedOption;
+
+    /** Creates a command that prints to a terminal. */
     public CombinedCommand(final Terminal terminal) {
         super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (minutes != null && minutes < 1) {
-            throw new CommandException(ExitCode.USAGE, "the time must be at least 1: --minutes " + minutes);
-        }
-        return isolate(Network::obstacle, keep, this::run);
+        requirePositive("the time", "--minutes", minutes);
+        return isolate(Network::obstacle, keep, () -> run(seedOption.draw()));
     }
 
-    private ExitCode run(final long first) {
+    private boolean run(final long first) {
         CLIENT_LOG.setLevel(Level.SEVERE);
         final Path home = MountNamespace.ROOT.resolve("product");
         final Installation installation = new Installation(
@@ -105,7 +102,7 @@ public final class CombinedCommand extends IsolatedCommand {
                 .with("rounds", rounds)
                 .with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
         print(totals.appendTo(summary, EnumSet.allOf(Count.class)));
-        return ExitCode.DONE;
+        return true;
     }
 
     /** The short round on this checkout is part of every build, so it saves JVM starts where it can. */
@@ -121,7 +118,7 @@ public final class CombinedCommand extends IsolatedCommand {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
-        terminal().printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
+        printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = MountNamespace.ROOT.resolve("round" + roundSeed);
         final TestDeployment deployment = new TestDeployment(installation, root, isQuickCheck());
         try {

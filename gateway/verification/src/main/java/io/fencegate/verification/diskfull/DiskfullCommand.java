@@ -1,10 +1,9 @@
 package io.fencegate.verification.diskfull;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
@@ -15,12 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code chaos diskfull}: what a gateway does when its disk is full, and when it is not any more. */
 @Command(
@@ -38,42 +32,19 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 all checks passed; 2 usage error; 3 skipped because mounting is not"
                     + " permitted; 4 a check failed (the journal is kept and its path printed)."
         })
-public final class DiskfullCommand implements Callable<Integer> {
+public final class DiskfullCommand extends IsolatedCommand {
     private static final long MIB = 1L << 20;
     private static final long LENGTH = 160 * MIB;
     private static final long BALLAST_LENGTH = 64 * MIB;
 
-    private final Terminal terminal;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Option(names = "--inside", hidden = true, description = "Already running in the private mount namespace.")
-    private boolean inside;
-
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public DiskfullCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (!inside) {
-            return MountNamespace.run(terminal, spec);
-        }
-        MountNamespace.endWithParent();
-        final boolean isKept = play("tmpfs") & play("ext4");
-        return (isKept ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        return isolateMounts(() -> play("tmpfs") & play("ext4"));
     }
 
     private boolean play(final String kind) {
@@ -85,10 +56,7 @@ public final class DiskfullCommand implements Callable<Integer> {
                 final Path journal = files.resolve("journal");
                 final ComparisonResult result = disk.play(journal);
                 print(kind, result.appendTo(new ResultLine().with("step", "its journal")));
-                if (!result.isKept()) {
-                    terminal.printError(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journal));
-                }
-                return result.isKept();
+                return report(result.violations(() -> MountNamespace.rescue(journal)));
             } finally {
                 Shell.tryRun("umount", "--lazy", files.toString());
             }
@@ -112,8 +80,6 @@ public final class DiskfullCommand implements Callable<Integer> {
     }
 
     private void print(final String kind, final ResultLine step) {
-        terminal.print(
-                (output.json() ? "" : kind + ": ") + step.with("disk", kind).line(output.json()));
-        terminal.flush();
+        print((isJson() ? "" : kind + ": ") + step.with("disk", kind).line(isJson()));
     }
 }

@@ -1,14 +1,11 @@
 package io.fencegate.verification.flips;
 
-import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.TestCommand;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,15 +27,10 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 all damage was handled correctly; 2 usage error; 4 a check failed (the"
                     + " first failures are listed)."
         })
-public final class FlipsCommand implements Callable<Integer> {
+public final class FlipsCommand extends TestCommand {
     private static final int PRINTED_MAX = 20;
     private static final int JOURNAL_PLACES = 10_000;
     private static final int SEQUENCER_PLACES = 500;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Option(
             names = "--places",
@@ -52,27 +44,18 @@ public final class FlipsCommand implements Callable<Integer> {
     @Mixin
     private SeedOption seed;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public FlipsCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
         final int places = Objects.requireNonNullElse(chosenPlaces, sequencer ? SEQUENCER_PLACES : JOURNAL_PLACES);
-        if (places < 1) {
-            throw new CommandException(ExitCode.USAGE, "the number of places must be at least 1: --places " + places);
-        }
+        requirePositive("the number of places", "--places", places);
         final long drawn = seed.draw();
-        terminal.printNotice("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places
-                + " places: seed=" + drawn + " ...");
+        printNotice("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places + " places: seed="
+                + drawn + " ...");
         if (sequencer) {
             final SequencerFlips run = SequencerFlips.of(places, drawn);
             return report(run.rows(), run.broken());
@@ -82,8 +65,7 @@ public final class FlipsCommand implements Callable<Integer> {
     }
 
     private int report(final List<ResultLine> rows, final List<String> broken) {
-        rows.forEach(row -> terminal.print(row.line(output.json())));
-        broken.stream().limit(PRINTED_MAX).forEach(terminal::printError);
-        return (broken.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        rows.forEach(this::print);
+        return exitCode(report(broken.stream().limit(PRINTED_MAX).toList()));
     }
 }

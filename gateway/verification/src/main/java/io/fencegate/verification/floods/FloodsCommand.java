@@ -1,17 +1,14 @@
 package io.fencegate.verification.floods;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.harness.TestCommand;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos floods}: what a hostile client can do to the one writer that matters. */
@@ -33,13 +30,8 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 all of the neighbour's writes were accepted; 2 usage error; 3 a" + " process did not start."
         })
-public final class FloodsCommand implements Callable<Integer> {
+public final class FloodsCommand extends TestCommand {
     private static final long BLOCK_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Option(
             names = "--flood",
@@ -63,35 +55,27 @@ public final class FloodsCommand implements Callable<Integer> {
                     + " client at idle priority. Needs root and chrt.")
     private boolean isLendingCores;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public FloodsCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
         final List<Flood> floods = chosen();
-        terminal.printNotice("starting a media driver, a gateway and a hostile client ...");
+        printNotice("starting a media driver, a gateway and a hostile client ...");
         try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(deployment)) {
             if (isLendingCores) {
                 gateway.lendCores();
             }
             gateway.warmUp();
-            if (!output.json()) {
-                FloodRow.head().forEach(terminal::print);
+            if (!isJson()) {
+                FloodRow.head().forEach(terminal()::print);
             }
             for (final Flood flood : floods) {
                 final FloodRow row = gateway.endure(flood, blocks, BLOCK_NS);
-                terminal.print(output.json() ? row.json().toString() : row.line());
-                terminal.flush();
+                print(isJson() ? row.json().toString() : row.line());
             }
         }
         return ExitCode.DONE.code();
@@ -102,11 +86,9 @@ public final class FloodsCommand implements Callable<Integer> {
                 .filter(flood -> names.isEmpty() || names.contains(flood.title()))
                 .toList();
         if (blocks < 1 || !names.isEmpty() && chosen.size() != names.size()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "invalid options: --flood " + String.join(",", names) + " --blocks " + blocks
-                            + "; use at least 1 block and choose floods from "
-                            + Arrays.stream(Flood.values()).map(Flood::title).collect(Collectors.joining(", ")));
+            throw usage("invalid options: --flood " + String.join(",", names) + " --blocks " + blocks
+                    + "; use at least 1 block and choose floods from "
+                    + Arrays.stream(Flood.values()).map(Flood::title).collect(Collectors.joining(", ")));
         }
         return chosen;
     }

@@ -1,41 +1,27 @@
 package io.fencegate.verification.harness;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.LongFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A command that runs itself again in private namespaces, so that it leaves nothing behind. */
-public abstract class IsolatedCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
+public abstract class IsolatedCommand extends TestCommand {
     @Spec
     private CommandSpec spec;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private SeedOption seed;
 
     @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
     private boolean inside;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /** Creates a command that prints to a terminal. */
+    /** Creates a command that prints to a terminal(). */
     protected IsolatedCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     /**
@@ -43,13 +29,13 @@ public abstract class IsolatedCommand implements Callable<Integer> {
      *
      * @param obstacle returns why this machine cannot run the test, or null
      * @param keep a directory that must be new or empty, or null
-     * @param test takes the seed and returns the exit code
+     * @param test returns whether every check has passed
      * @throws CommandException NOT_REACHABLE if there is an obstacle
      */
-    protected final int isolate(final Supplier<String> obstacle, final Path keep, final LongFunction<ExitCode> test) {
+    protected final int isolate(final Supplier<String> obstacle, final Path keep, final BooleanSupplier test) {
         if (inside) {
             MountNamespace.enterIsolated();
-            return test.apply(seed.draw()).code();
+            return exitCode(test.getAsBoolean());
         }
         final String reason = obstacle.get();
         if (reason != null) {
@@ -58,7 +44,7 @@ public abstract class IsolatedCommand implements Callable<Integer> {
         if (keep != null) {
             LocalDeployment.open(keep, "").close();
         }
-        return MountNamespace.runIsolated(terminal, spec);
+        return MountNamespace.runIsolated(terminal(), spec);
     }
 
     /**
@@ -66,21 +52,11 @@ public abstract class IsolatedCommand implements Callable<Integer> {
      *
      * @throws CommandException NOT_REACHABLE if nothing can be mounted here
      */
-    protected final int isolateMounts(final LongFunction<ExitCode> test) {
+    protected final int isolateMounts(final BooleanSupplier test) {
         if (!inside) {
-            return MountNamespace.run(terminal, spec);
+            return MountNamespace.run(terminal(), spec);
         }
         MountNamespace.endWithParent();
-        return test.apply(seed.draw()).code();
-    }
-
-    /** Prints the result, as JSON if that was requested. */
-    protected final void print(final ResultLine summary) {
-        terminal.print(summary.line(output.json()));
-    }
-
-    /** Returns the terminal. */
-    protected final Terminal terminal() {
-        return terminal;
+        return exitCode(test.getAsBoolean());
     }
 }

@@ -52,7 +52,7 @@ public final class MountNamespace {
      *
      * @throws CommandException NOT_REACHABLE if nothing can be mounted
      */
-    public static int run(final Terminal terminal, final CommandSpec spec) {
+    static int run(final Terminal terminal, final CommandSpec spec) {
         final String obstacle = obstacle();
         if (obstacle != null) {
             throw new CommandException(
@@ -62,7 +62,7 @@ public final class MountNamespace {
     }
 
     /** Like {@link #run(Terminal, CommandSpec)}, in private network and PID namespaces too. */
-    public static int runIsolated(final Terminal terminal, final CommandSpec spec) {
+    static int runIsolated(final Terminal terminal, final CommandSpec spec) {
         return run(terminal, spec, ISOLATED, ISOLATED_JVM_FLAGS);
     }
 
@@ -72,7 +72,7 @@ public final class MountNamespace {
      *
      * @throws CommandException USAGE if it was started in another way
      */
-    public static void enterIsolated() {
+    static void enterIsolated() {
         if (ProcessHandle.current().pid() != 1) {
             throw new CommandException(ExitCode.USAGE, "--inside is for internal use; leave it out");
         }
@@ -125,7 +125,7 @@ public final class MountNamespace {
     }
 
     /** Ends this process when its parent is gone. */
-    public static void endWithParent() {
+    static void endWithParent() {
         final Thread watcher = new Thread(
                 () -> {
                     pass(System.in, line -> {});

@@ -1,21 +1,18 @@
 package io.fencegate.verification.kills;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.TestCommand;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
 import io.fencegate.verification.harness.server.GatewayHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,14 +33,9 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 every acknowledged write is stored exactly once; 2 usage error; 4 a check"
                     + " or a restart failed (the journal is kept and its path printed)."
         })
-public final class KillsCommand implements Callable<Integer> {
+public final class KillsCommand extends TestCommand {
     /** Kills of one journal, before it is compared and a new one begun: each start replays it. */
     private static final int ROUNDS_PER_JOURNAL = 25;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Option(
             names = "--rounds",
@@ -68,25 +60,16 @@ public final class KillsCommand implements Callable<Integer> {
             description = "Directory for the journals; default: the temporary directory.")
     private Path directory;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
+    /** Creates a command that prints to a terminal. */
     public KillsCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (rounds < 1) {
-            throw new CommandException(ExitCode.USAGE, "the number of rounds must be at least 1: --rounds " + rounds);
-        }
+        requirePositive("the number of rounds", "--rounds", rounds);
         final long drawn = seed.draw();
-        terminal.printNotice("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");
+        printNotice("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");
         final long fromNs = System.nanoTime();
         ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
@@ -100,7 +83,7 @@ public final class KillsCommand implements Callable<Integer> {
                 final int count = Math.min(ROUNDS_PER_JOURNAL, rounds - done);
                 result = result.plus(run.survive(journals.next(), count));
                 done += count;
-                terminal.printNotice(String.format(
+                printNotice(String.format(
                         Locale.ROOT,
                         "round %d: acknowledged=%d lost=%d repeated=%d (%.0f s)",
                         done,
@@ -110,19 +93,15 @@ public final class KillsCommand implements Callable<Integer> {
                         (System.nanoTime() - fromNs) / 1e9));
             }
             print(run, done, result);
-            if (!result.isKept()) {
-                terminal.printError(result.first() + "; see: fencegate audit " + journals.keep());
-            }
+            return exitCode(report(result.violations(journals::keep)));
         }
-        return (result.isKept() ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
     private void print(final CrashRounds run, final int done, final ComparisonResult result) {
-        terminal.print(result.appendTo(new ResultLine()
-                        .with("rounds", done)
-                        .with("durability", durability)
-                        .with("killedInStart", run.endedInStart())
-                        .with("pendingMost", run.pendingMost()))
-                .line(output.json()));
+        print(result.appendTo(new ResultLine()
+                .with("rounds", done)
+                .with("durability", durability)
+                .with("killedInStart", run.endedInStart())
+                .with("pendingMost", run.pendingMost())));
     }
 }

@@ -1,11 +1,11 @@
 package io.fencegate.verification.network;
 
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.host.Disk;
@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos network}: both clusters in network namespaces, under faults of links, processes, clocks and disks. */
@@ -93,11 +94,10 @@ public final class NetworkCommand extends IsolatedCommand {
     @Option(names = "--short-run", hidden = true, description = "As --quick-jvm, on the checkout's own jars.")
     private boolean isShortRun;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    @Mixin
+    private SeedOption seedOption;
+
+    /** Creates a command that prints to a terminal. */
     public NetworkCommand(final Terminal terminal) {
         super(terminal);
     }
@@ -119,24 +119,22 @@ public final class NetworkCommand extends IsolatedCommand {
     @Override
     public Integer call() {
         if (members != 3 && members != 5) {
-            throw new CommandException(ExitCode.USAGE, "a cluster has 3 or 5 members: --members " + members);
+            throw usage("a cluster has 3 or 5 members: --members " + members);
         }
-        if (count != null && count < 1) {
-            throw new CommandException(ExitCode.USAGE, "the number of faults must be at least 1: --faults " + count);
-        }
+        requirePositive("the number of faults", "--faults", count);
         final List<Fault> faults = Fault.matching(only);
         if (list) {
-            faults.forEach(fault -> terminal()
-                    .print(String.format(
-                            Locale.ROOT,
-                            "%-38s %2d  %s",
-                            fault,
-                            fault.weight(),
-                            fault.kind().description())));
+            faults.forEach(fault -> print(String.format(
+                    Locale.ROOT,
+                    "%-38s %2d  %s",
+                    fault,
+                    fault.weight(),
+                    fault.kind().description())));
             return ExitCode.DONE.code();
         }
         final String disks = describeDisks();
-        return isolate(() -> obstacle(faults, hasTunnels, disk != null), keep, seed -> run(faults, disks, seed));
+        return isolate(
+                () -> obstacle(faults, hasTunnels, disk != null), keep, () -> run(faults, disks, seedOption.draw()));
     }
 
     private String describeDisks() {
@@ -144,12 +142,11 @@ public final class NetworkCommand extends IsolatedCommand {
             return "tmpfs";
         }
         if (!Files.isDirectory(disk) || !Files.isWritable(disk)) {
-            throw new CommandException(ExitCode.USAGE, "not a writable directory: --disk " + disk);
+            throw usage("not a writable directory: --disk " + disk);
         }
         final String type = Shell.output("findmnt", "-nf", "-d", "backward", "-o", "FSTYPE", "--target=" + disk);
         if (type.endsWith("tmpfs") || type.equals("ramfs")) {
-            throw new CommandException(
-                    ExitCode.USAGE, "syncs cost nothing on " + type + ": --disk " + disk + "; choose one on a disk");
+            throw usage("syncs cost nothing on " + type + ": --disk " + disk + "; choose one on a disk");
         }
         return "ext4-image-on-" + type;
     }
@@ -160,12 +157,11 @@ public final class NetworkCommand extends IsolatedCommand {
         return isChanged ? "custom" : isQuickJvm || isShortRun ? "quick" : "shipped";
     }
 
-    private ExitCode run(final List<Fault> faults, final String disks, final long seed) {
+    private boolean run(final List<Fault> faults, final String disks, final long seed) {
         final Random random = new Random(seed);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);
-        terminal()
-                .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed="
-                        + seed + " ...");
+        printNotice(
+                "starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + seed + " ...");
         final Installation.Kind kind = isShortRun
                 ? Installation.Kind.QUICK_LINKED
                 : isQuickJvm ? Installation.Kind.QUICK : Installation.Kind.AS_SHIPPED;
@@ -187,8 +183,7 @@ public final class NetworkCommand extends IsolatedCommand {
                 .with("network", hasTunnels ? "wireguard" : "plain");
         final List<String> violations = new NetworkRun(terminal(), deployment).run(plan, random, summary, keep);
         print(summary);
-        violations.forEach(terminal()::printError);
-        return violations.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION;
+        return report(violations);
     }
 
     private static boolean stepsClocks(final List<Fault> faults) {

@@ -1,12 +1,11 @@
 package io.fencegate.verification.pods;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos chart}: the image and the Helm chart, from empty volumes through faults and an upgrade. */
@@ -66,11 +66,10 @@ public final class ChartCommand extends IsolatedCommand {
             description = "Save the manifests, logs and volumes in this new directory.")
     private Path keep;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    @Mixin
+    private SeedOption seedOption;
+
+    /** Creates a command that prints to a terminal. */
     public ChartCommand(final Terminal terminal) {
         super(terminal);
     }
@@ -101,13 +100,13 @@ public final class ChartCommand extends IsolatedCommand {
         }
         // Maven may need the network, which the namespaces lack.
         if (steps.contains(Step.UPGRADE) && !earlier.isBuilt() && obstacle() == null) {
-            terminal().printNotice("building release " + EarlierRelease.COMMIT + " in " + earlier.checkout());
+            printNotice("building release " + EarlierRelease.COMMIT + " in " + earlier.checkout());
             earlier.build(checkout);
         }
-        return isolate(ChartCommand::obstacle, keep, seed -> run(checkout, earlier, steps, seed));
+        return isolate(ChartCommand::obstacle, keep, () -> run(checkout, earlier, steps, seedOption.draw()));
     }
 
-    private ExitCode run(final Path checkout, final EarlierRelease earlier, final Set<Step> steps, final long seed) {
+    private boolean run(final Path checkout, final EarlierRelease earlier, final Set<Step> steps, final long seed) {
         // The clients cache addresses as briefly as the image's runtime does.
         Security.setProperty("networkaddress.cache.ttl", "2");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
@@ -120,10 +119,10 @@ public final class ChartCommand extends IsolatedCommand {
         try {
             for (final List<Step> deployment : deploymentsOf(steps)) {
                 if (!passes(lab, deployment, seed)) {
-                    return ExitCode.VIOLATION;
+                    return false;
                 }
             }
-            return ExitCode.DONE;
+            return true;
         } finally {
             Evidence.saveFiles(MountNamespace.ROOT, keep);
         }
@@ -153,9 +152,5 @@ public final class ChartCommand extends IsolatedCommand {
         // The earlier release did not register its journal, which must not make an empty volume pass for a new one.
         final List<Step> upgraded = List.of(Step.UPGRADE, Step.LOSE_MEMBER);
         return steps.size() == 1 ? List.of(upgraded) : List.of(installed, upgraded);
-    }
-
-    private static CommandException usage(final String message) {
-        return new CommandException(ExitCode.USAGE, message);
     }
 }

@@ -2,14 +2,13 @@ package io.fencegate.verification.powercut;
 
 import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
 import io.fencegate.verification.harness.server.GatewayHost;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos powercut}: what a gateway keeps through a power cut. */
@@ -55,31 +55,28 @@ public final class PowercutCommand extends IsolatedCommand {
             description = "Power cuts at each durability; default: ${DEFAULT-VALUE}.")
     private int cuts;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    @Mixin
+    private SeedOption seedOption;
+
+    /** Creates a command that prints to a terminal. */
     public PowercutCommand(final Terminal terminal) {
         super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (cuts < 1) {
-            throw new CommandException(ExitCode.USAGE, "the number of power cuts must be at least 1: --cuts " + cuts);
-        }
-        return isolateMounts(this::run);
+        requirePositive("the number of power cuts", "--cuts", cuts);
+        return isolateMounts(() -> run(seedOption.draw()));
     }
 
-    private ExitCode run(final long seed) {
-        terminal().printNotice("cutting power " + cuts + " times at each durability: seed=" + seed + " ...");
+    private boolean run(final long seed) {
+        printNotice("cutting power " + cuts + " times at each durability: seed=" + seed + " ...");
         boolean isKept = true;
         for (final Durability durability : Durability.values()) {
             isKept &= run(durability, durability == Durability.PROCESS ? HEADROOM : 0, new Random(seed));
         }
         isKept &= run(Durability.PROCESS, 0, new Random(seed));
-        return isKept ? ExitCode.DONE : ExitCode.VIOLATION;
+        return isKept;
     }
 
     private boolean run(final Durability durability, final int headroom, final Random random) {
@@ -111,12 +108,7 @@ public final class PowercutCommand extends IsolatedCommand {
                 done += count;
             }
             print(durability, headroom, done, rounds, result);
-            if (!result.isKept()) {
-                terminal()
-                        .printError(
-                                result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
-            }
-            return result.isKept();
+            return report(result.violations(() -> MountNamespace.rescue(journals.keep())));
         }
     }
 
@@ -132,6 +124,5 @@ public final class PowercutCommand extends IsolatedCommand {
                 .with("ceilingHeadroom", headroom)
                 .with("cutInStart", rounds.endedInStart())
                 .with("pendingMost", rounds.pendingMost())));
-        terminal().flush();
     }
 }

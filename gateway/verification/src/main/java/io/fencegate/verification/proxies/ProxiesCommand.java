@@ -4,12 +4,11 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.TestDeployment;
 import io.fencegate.verification.harness.host.Installation;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos proxies}: a checked history of remote clients, while their proxies are paused and killed. */
@@ -51,24 +51,21 @@ public final class ProxiesCommand extends IsolatedCommand {
             description = "Save the history, the logs and the disks in this new directory.")
     private Path keep;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    @Mixin
+    private SeedOption seedOption;
+
+    /** Creates a command that prints to a terminal. */
     public ProxiesCommand(final Terminal terminal) {
         super(terminal);
     }
 
     @Override
     public Integer call() {
-        if (faults < 1) {
-            throw new CommandException(ExitCode.USAGE, "the number must be at least 1: --faults " + faults);
-        }
-        return isolate(Network::obstacle, keep, this::run);
+        requirePositive("the number", "--faults", faults);
+        return isolate(Network::obstacle, keep, () -> run(seedOption.draw()));
     }
 
-    private ExitCode run(final long seed) {
+    private boolean run(final long seed) {
         final Path root = MountNamespace.ROOT.resolve("run");
         final Installation installation = new Installation(
                 MountNamespace.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
@@ -82,6 +79,6 @@ public final class ProxiesCommand extends IsolatedCommand {
             Evidence.saveFiles(root, keep);
         }
         print(summary);
-        return ExitCode.DONE;
+        return true;
     }
 }

@@ -1,6 +1,9 @@
 package io.fencegate.verification.harness.load;
 
 import io.fencegate.verification.harness.ResultLine;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * How a journal compares with its gateway's responses.
@@ -58,5 +61,10 @@ public record ComparisonResult(
     /** Returns whether there is no violation. */
     public boolean isKept() {
         return first == null;
+    }
+
+    /** Returns the first violation, if there is one. Only then is the journal asked for, which must be kept. */
+    public List<String> violations(final Supplier<Path> keptJournal) {
+        return isKept() ? List.of() : List.of(first + "; see: fencegate audit " + keptJournal.get());
     }
 }

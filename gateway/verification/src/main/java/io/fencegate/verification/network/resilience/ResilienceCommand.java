@@ -1,17 +1,14 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.harness.TestCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code chaos resilience}: how a client recovers from faults, and how fast. It runs on loopback and needs no root. */
@@ -31,12 +28,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 every property held; 2 usage error; 3 a process did not start; 4 a"
                     + " property was violated."
         })
-public final class ResilienceCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class ResilienceCommand extends TestCommand {
     @Option(
             names = "--full",
             description =
@@ -59,35 +51,27 @@ public final class ResilienceCommand implements Callable<Integer> {
             description = "Run in this new directory and keep its journals, logs and process output.")
     private Path keep;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
-    /**
-     * Creates the command.
-     *
-     * @param terminal receives its output
-     */
+    /** Creates a command that prints to a terminal. */
     public ResilienceCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() {
         final List<RecoveryFault> faults = chosen();
         if (list) {
-            faults.forEach(
-                    fault -> terminal.print(fault.number() + "  " + fault.title() + "  expected: " + fault.expected()));
+            faults.forEach(fault -> print(fault.number() + "  " + fault.title() + "  expected: " + fault.expected()));
             return ExitCode.DONE.code();
         }
-        terminal.printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
+        printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
         final List<FaultResult> results = new ArrayList<>();
         try (LocalDeployment processes = LocalDeployment.open(keep, "fencegate-chaos-")) {
             final ResilienceRun run = new ResilienceRun(processes, full ? Timeouts.FULL : Timeouts.SHORT);
             for (final RecoveryFault fault : faults) {
-                terminal.printNotice("fault " + fault.number() + ": " + fault.title() + " ...");
+                printNotice("fault " + fault.number() + ": " + fault.title() + " ...");
                 final FaultResult result = run.inject(fault);
                 results.add(result);
-                terminal.printNotice(String.format(
+                printNotice(String.format(
                         Locale.ROOT,
                         "fault %d: %s, %s (%.1f s)",
                         fault.number(),
@@ -97,7 +81,7 @@ public final class ResilienceCommand implements Callable<Integer> {
             }
         }
         print(results);
-        return (results.stream().allMatch(FaultResult::held) ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        return exitCode(results.stream().allMatch(FaultResult::held));
     }
 
     private List<RecoveryFault> chosen() {
@@ -108,24 +92,22 @@ public final class ResilienceCommand implements Callable<Integer> {
                 .filter(fault -> numbers.contains(fault.number()))
                 .toList();
         if (chosen.size() != numbers.size()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "unknown or repeated fault: --fault " + numbers + "; see: fencegate chaos resilience --list");
+            throw usage("unknown or repeated fault: --fault " + numbers + "; see: fencegate chaos resilience --list");
         }
         return chosen;
     }
 
     private void print(final List<FaultResult> results) {
-        if (output.json()) {
-            results.forEach(result -> terminal.print(result.json().toString()));
+        if (isJson()) {
+            results.forEach(result -> print(result.json().toString()));
             return;
         }
-        FaultResult.TABLE_HEAD.forEach(terminal::print);
-        results.forEach(result -> terminal.print(result.row()));
-        terminal.print("");
-        terminal.print(FaultResult.LEGEND);
+        FaultResult.TABLE_HEAD.forEach(terminal()::print);
+        results.forEach(result -> print(result.row()));
+        print("");
+        print(FaultResult.LEGEND);
         if (keep != null) {
-            terminal.printNotice("kept dir=" + keep);
+            printNotice("kept dir=" + keep);
         }
     }
 }

@@ -1,11 +1,9 @@
 package io.fencegate.verification.simulator.seeds;
 
-import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.harness.TestCommand;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import io.fencegate.verification.simulator.plan.SimulationMode;
 import java.io.IOException;
@@ -14,10 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code verify}: simulates many seeds, and checks the properties in each run. */
@@ -36,15 +32,10 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 every property held; 2 usage error; 4 a property was violated."
         })
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends TestCommand {
     private static final long PROGRESS_MS = 5000;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double NANOS_PER_HOUR = 3.6e12;
-
-    private final Terminal terminal;
-
-    @Mixin
-    private OutputOptions output;
 
     @Option(
             names = "--seeds",
@@ -73,33 +64,28 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "Write the history of the failing seed, or else of the last seed, to FILE as text.")
     private Path keep;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
     /** Creates a command that prints to a terminal. */
     public VerifyCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
     public Integer call() throws InterruptedException {
         if (seeds < 1 || threads < 1 || from > Long.MAX_VALUE - seeds) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
-                            + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
+            throw usage("invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
+                    + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(mode(), from, seeds);
         run.start(threads);
         while (!run.await(PROGRESS_MS)) {
-            terminal.printNotice(rate(run.totals(), beginNs));
+            printNotice(rate(run.totals(), beginNs));
         }
-        terminal.printNotice(rate(run.totals(), beginNs));
+        printNotice(rate(run.totals(), beginNs));
         final CheckedRun broken = run.broken();
         keep(broken);
         print(run.totals(), broken);
-        return (broken == null ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        return exitCode(broken == null);
     }
 
     private SimulationMode mode() {
@@ -130,11 +116,11 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new UncheckedIOException("history cannot be written: file=" + keep, e);
         }
-        terminal.printNotice("kept file=" + keep);
+        printNotice("kept file=" + keep);
     }
 
     private void print(final SeedTotals totals, final CheckedRun broken) {
-        if (output.json()) {
+        if (isJson()) {
             final JsonObject json = new JsonObject()
                     .put("seeds", totals.seeds())
                     .put("from", from)
@@ -146,14 +132,13 @@ public final class VerifyCommand implements Callable<Integer> {
             for (final FaultKind fault : mode().faultKinds()) {
                 json.put(fault.name(), totals.faults().of(fault));
             }
-            terminal.print(
-                    json.put("broken", broken == null ? "" : broken.failure().property())
-                            .toString());
+            print(json.put("broken", broken == null ? "" : broken.failure().property())
+                    .toString());
         } else {
-            table(totals).forEach(terminal::print);
+            table(totals).forEach(terminal()::print);
         }
         if (broken != null) {
-            FailureReport.of(broken).forEach(output.json() ? terminal::printError : terminal::print);
+            FailureReport.of(broken).forEach(isJson() ? terminal()::printError : terminal()::print);
         }
     }
 
