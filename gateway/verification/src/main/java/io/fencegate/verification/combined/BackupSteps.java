@@ -11,7 +11,7 @@ import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +27,11 @@ final class BackupSteps {
 
     /** A trial gateway's settings name no sequencer. */
     private static final List<String> FROM_SEQUENCER =
-            List.of("--sequencer", TestDeployment.SEQUENCER.sequencerEndpoints());
+            List.of("--sequencer", PackagedDeployment.SEQUENCER.sequencerEndpoints());
 
     private final List<Path> all = new ArrayList<>();
     private final PartitionRun partition;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final ServerSteps servers;
     private final Random random;
     private int targets;

@@ -6,7 +6,7 @@ import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Random;
@@ -16,7 +16,7 @@ final class ClientSteps {
     private static final Duration TIMEOUT_SHORT = Duration.ofSeconds(1);
 
     private final PartitionRun partition;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final ServerSteps servers;
     private final Random random;
 

@@ -12,7 +12,7 @@ import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ public final class CombinedCommand extends IsolatedCommand {
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
         printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = MountNamespace.ROOT.resolve("round" + roundSeed);
-        final TestDeployment deployment = new TestDeployment(installation, root, isQuickCheck());
+        final PackagedDeployment deployment = new PackagedDeployment(installation, root, isQuickCheck());
         try {
             new Round(terminal(), deployment, aeronDirectory, plan, random).run(totals);
         } catch (final RuntimeException failed) {

@@ -15,7 +15,7 @@ import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class PartitionRun implements AutoCloseable {
     private static final int PORTS_PER_PARTITION = 100;
 
     private final Coverage<Count> counts = new Coverage<>(Count.class);
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final ContentCheck contents;
     private final Map<String, String> settings;
     private final PartitionModel model;
@@ -46,7 +46,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
-            final TestDeployment deployment,
+            final PackagedDeployment deployment,
             final String aeronDirectory,
             final int index,
             final Map<String, String> settings,
@@ -61,7 +61,7 @@ final class PartitionRun implements AutoCloseable {
         deployment.supervisor().whileWaiting(load::check);
     }
 
-    TestDeployment deployment() {
+    PackagedDeployment deployment() {
         return deployment;
     }
 
@@ -160,8 +160,8 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns a connection string with a timeout. */
     String url(final Duration timeout) {
-        return "fencegate://" + TestDeployment.SEQUENCER.members() + "?timeout=" + timeout.toMillis() + "ms&gateway="
-                + joinGateways(Addresses::members);
+        return "fencegate://" + PackagedDeployment.SEQUENCER.members() + "?timeout=" + timeout.toMillis()
+                + "ms&gateway=" + joinGateways(Addresses::members);
     }
 
     /** The load uses the names of this partition only, so the first address of any other will do. */

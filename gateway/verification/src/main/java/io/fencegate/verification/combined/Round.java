@@ -7,7 +7,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,14 +18,14 @@ import org.agrona.LangUtil;
 /** Runs one plan on a new deployment. The partitions take their steps at the same time, each on a thread of its own. */
 final class Round {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private final List<TestDeployment> deployments = new ArrayList<>();
+    private final List<PackagedDeployment> deployments = new ArrayList<>();
     private final List<PartitionSteps> partitions = new ArrayList<>();
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final SharedSequencer sequencer;
 
     Round(
             final Terminal terminal,
-            final TestDeployment deployment,
+            final PackagedDeployment deployment,
             final String aeronDirectory,
             final Plan plan,
             final Random random) {
@@ -34,7 +34,7 @@ final class Round {
         sequencer = new SharedSequencer(deployments.get(0));
         deployment.supervisor().whileWaiting(sequencer::supervise);
         for (int index = 0; index < PartitionModel.COUNT; index++) {
-            final TestDeployment own = deployment.forOtherThread();
+            final PackagedDeployment own = deployment.forOtherThread();
             own.supervisor().whileWaiting(this::checkNotFailed);
             deployments.add(own);
             final PartitionRun partition =

@@ -9,7 +9,7 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -22,7 +22,7 @@ final class ServerSteps {
     private static final int MEMBERS = 3;
 
     private final PartitionRun partition;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final Random random;
 
     ServerSteps(final PartitionRun partition, final Random random) {

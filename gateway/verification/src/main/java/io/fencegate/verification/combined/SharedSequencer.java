@@ -2,7 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.harness.Shell;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +14,11 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /** The sequencer of a round, on which the threads of all partitions act. Thread-safe. */
 final class SharedSequencer {
     private final ReadWriteLock turns = new ReentrantReadWriteLock(true);
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private SupervisedServer node;
 
     /** Starts nothing yet. Nothing else may use the product's supervisor. */
-    SharedSequencer(final TestDeployment deployment) {
+    SharedSequencer(final PackagedDeployment deployment) {
         this.deployment = deployment;
     }
 

@@ -9,7 +9,7 @@ import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Clock;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
@@ -45,7 +45,7 @@ final class NetworkDeployment {
     private final Addresses gateway;
     private final Network network;
     private final Installation installation;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final SupervisedServer proxy;
     private final SupervisedServer driver;
 
@@ -71,7 +71,7 @@ final class NetworkDeployment {
         gateway = Service.GATEWAY.addresses(size);
         network = new Network(size, platform.hasTunnels());
         installation = new Installation(ROOT.resolve("product"), Installation.checkout(), platform.installation());
-        deployment = new TestDeployment(installation, ROOT, false);
+        deployment = new PackagedDeployment(installation, ROOT, false);
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));
         }

@@ -10,7 +10,7 @@ import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ public final class ProxiesCommand extends IsolatedCommand {
         final Path root = MountNamespace.ROOT.resolve("run");
         final Installation installation = new Installation(
                 MountNamespace.ROOT.resolve("product"), Installation.checkout(), Installation.Kind.QUICK_LINKED);
-        final TestDeployment deployment = new TestDeployment(installation, root, true);
+        final PackagedDeployment deployment = new PackagedDeployment(installation, root, true);
         final ResultLine summary = new ResultLine().with("seed", seed).with("faults", faults);
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             new ProxiesRun(terminal(), deployment, isReplicated ? MEMBERS : 1, new Random(seed))

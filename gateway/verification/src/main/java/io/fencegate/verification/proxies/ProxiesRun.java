@@ -12,7 +12,7 @@ import io.fencegate.verification.harness.client.HistoryRecorder;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.workload.Case;
 import io.fencegate.verification.harness.workload.FinalCheck;
@@ -49,7 +49,7 @@ final class ProxiesRun {
     private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final List<RemoteHolder> holders = new ArrayList<>();
     private final Terminal terminal;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final Random random;
     private final Gateway gateway;
     private final List<SupervisedServer> proxies;
@@ -65,7 +65,7 @@ final class ProxiesRun {
     }
 
     /** Starts nothing yet. The gateway has one process, or as many members. */
-    ProxiesRun(final Terminal terminal, final TestDeployment deployment, final int members, final Random random) {
+    ProxiesRun(final Terminal terminal, final PackagedDeployment deployment, final int members, final Random random) {
         this.terminal = terminal;
         this.deployment = deployment;
         this.random = random;
@@ -88,7 +88,7 @@ final class ProxiesRun {
         deployment.await("the sequencer to be ready", sequencer::isReady);
         awaitProxies();
         startClients(ClientConfig.of(aeronDirectory)
-                .withSequencer(TestDeployment.SEQUENCER.sequencerEndpoints())
+                .withSequencer(PackagedDeployment.SEQUENCER.sequencerEndpoints())
                 .withGateway(gateway.channel()));
         for (int i = 0; i < faults; i++) {
             final long takeOvers = coverage.count(Case.TAKE_OVER) + holders.size();
@@ -113,7 +113,10 @@ final class ProxiesRun {
 
     private void startClients(final ClientConfig config) {
         final RemoteHolder.Route route = new RemoteHolder.Route(
-                IntStream.range(0, PROXIES).mapToObj(TestDeployment::proxyPort).toList(), REST_MS);
+                IntStream.range(0, PROXIES)
+                        .mapToObj(PackagedDeployment::proxyPort)
+                        .toList(),
+                REST_MS);
         new PartitionModel(0).names("shared-").limit(RESOURCES).forEach(resource -> {
             javaClients.startContender(config, resource);
             holders.addAll(RemoteHolder.pair(resource, remote, coverage, random, route));

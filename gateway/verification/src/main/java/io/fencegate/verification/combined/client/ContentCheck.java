@@ -26,7 +26,7 @@ import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ import org.agrona.DirectBuffer;
 public final class ContentCheck {
     private static final int POLL_LIMIT = 4096;
 
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final String aeronDirectory;
     private final Coverage<Count> counts;
 
@@ -54,7 +54,8 @@ public final class ContentCheck {
     public record Range(long positionFirst, long positionLast, long reclaims) {}
 
     /** Creates a check whose clients use the given media driver. */
-    public ContentCheck(final TestDeployment deployment, final String aeronDirectory, final Coverage<Count> counts) {
+    public ContentCheck(
+            final PackagedDeployment deployment, final String aeronDirectory, final Coverage<Count> counts) {
         this.deployment = deployment;
         this.counts = counts;
         this.aeronDirectory = aeronDirectory;

@@ -6,7 +6,7 @@ import io.fencegate.verification.combined.model.StoredRecord;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Follower implements AutoCloseable {
 
     /** Starts to follow from a position. */
     public Follower(
-            final TestDeployment deployment, final Gateway gateway, final ResourceModel resource, final long from) {
+            final PackagedDeployment deployment, final Gateway gateway, final ResourceModel resource, final long from) {
         this.resource = resource;
         positionFrom = from;
         invocation = deployment.start(

@@ -5,7 +5,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -13,13 +13,13 @@ import java.util.function.LongSupplier;
 /** The followers of one partition: one of its busiest resource, and one of a quiet one. Not thread-safe. */
 public final class Followers implements AutoCloseable {
     private final List<Follower> followers = new ArrayList<>();
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final PartitionModel model;
     private final Coverage<Count> counts;
     private Gateway gateway;
 
     /** Starts no follower yet. */
-    public Followers(final TestDeployment deployment, final PartitionModel model, final Coverage<Count> counts) {
+    public Followers(final PackagedDeployment deployment, final PartitionModel model, final Coverage<Count> counts) {
         this.deployment = deployment;
         this.counts = counts;
         this.model = model;

@@ -10,7 +10,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.model.ResourceModel;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +41,7 @@ public final class LogLoad {
         this.model = model;
         this.counts = counts;
         this.random = random;
-        remote = new ProxyLoad(model.archive(), counts, TestDeployment.proxyPort(model.index()), random);
+        remote = new ProxyLoad(model.archive(), counts, PackagedDeployment.proxyPort(model.index()), random);
         batches = new Batches(random);
         final List<ResourceModel> resources = model.resources();
         for (final History history :

@@ -13,7 +13,7 @@ import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.deployment.Gateway;
-import io.fencegate.verification.harness.deployment.TestDeployment;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
@@ -24,20 +24,20 @@ import java.util.function.Predicate;
 public final class TokenProbe {
     private static final Duration TTL_SHORT = Duration.ofSeconds(1);
 
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final ClientConfig config;
     private final Iterator<String> names;
     private final Coverage<Count> counts;
 
     /** Creates a probe whose clients use the given media driver. */
     public TokenProbe(
-            final TestDeployment deployment,
+            final PackagedDeployment deployment,
             final String aeronDirectory,
             final PartitionModel model,
             final Coverage<Count> counts) {
         this.deployment = deployment;
         this.counts = counts;
-        config = ClientConfig.of(aeronDirectory).withSequencer(TestDeployment.SEQUENCER.sequencerEndpoints());
+        config = ClientConfig.of(aeronDirectory).withSequencer(PackagedDeployment.SEQUENCER.sequencerEndpoints());
         names = model.names("probe-").iterator();
     }
 

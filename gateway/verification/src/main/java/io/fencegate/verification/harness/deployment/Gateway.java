@@ -31,7 +31,7 @@ public final class Gateway implements AutoCloseable {
 
     private final List<Member> nodes = new ArrayList<>();
     private final List<String> options;
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final Partition partition;
     private final boolean usesInit;
     private final Addresses addresses;
@@ -59,7 +59,7 @@ public final class Gateway implements AutoCloseable {
             Map<String, String> settings) {}
 
     /** Mounts empty disks, but starts nothing. */
-    public Gateway(final TestDeployment deployment, final Layout layout) {
+    public Gateway(final PackagedDeployment deployment, final Layout layout) {
         this.deployment = deployment;
         usesInit = layout.usesInit();
         partition = layout.partition();
@@ -92,7 +92,7 @@ public final class Gateway implements AutoCloseable {
         settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (usesInit) {
-            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), TestDeployment.SEQUENCER.sequencerEndpoints());
+            settings.put(Settings.CLIENT_SEQUENCER_ENDPOINTS.name(), PackagedDeployment.SEQUENCER.sequencerEndpoints());
         }
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");

@@ -13,14 +13,14 @@ public final class Refusals {
     private static final Pattern ADVICE =
             Pattern.compile(": (fencegate init .*?|mv .*?)(?: exit=\\d)? *$", Pattern.MULTILINE);
 
-    private final TestDeployment deployment;
+    private final PackagedDeployment deployment;
     private final Runnable onRefusal;
 
     /** The command that a refusal names for one of a gateway's directories. */
     public record Advice(Gateway gateway, List<String> command) {}
 
     /** Creates an operator, which reports each refusal that names a command. */
-    public Refusals(final TestDeployment deployment, final Runnable onRefusal) {
+    public Refusals(final PackagedDeployment deployment, final Runnable onRefusal) {
         this.deployment = deployment;
         this.onRefusal = onRefusal;
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The packaged product in a directory. It starts the servers and commands through the shipped launcher, and supervises
  * the servers whenever it waits. Not thread-safe.
  */
-public final class TestDeployment {
+public final class PackagedDeployment {
     /** The address of the sequencer that {@link #startSequencer} starts. */
     public static final Addresses SEQUENCER = Addresses.local(1, 13110);
 
@@ -48,13 +48,13 @@ public final class TestDeployment {
      * @param runsInProcess whether {@link #run} and {@link #verify} call the commands in this JVM, which requires that
      *     the installation is this JVM's own build
      */
-    public TestDeployment(final Installation installation, final Path root, final boolean runsInProcess) {
+    public PackagedDeployment(final Installation installation, final Path root, final boolean runsInProcess) {
         this(installation, root, runsInProcess, new AtomicInteger());
         Shell.run("mkdir", "-p", root.toString());
         SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
-    private TestDeployment(
+    private PackagedDeployment(
             final Installation installation,
             final Path root,
             final boolean runsInProcess,
@@ -66,8 +66,8 @@ public final class TestDeployment {
     }
 
     /** Returns a product with the same files and a supervisor of its own. */
-    public TestDeployment forOtherThread() {
-        return new TestDeployment(installation, root, runsInProcess, commands);
+    public PackagedDeployment forOtherThread() {
+        return new PackagedDeployment(installation, root, runsInProcess, commands);
     }
 
     /** Returns the directory that holds all files. */
@@ -163,7 +163,7 @@ public final class TestDeployment {
                 Map.of());
         // On a thread of its own, so that the servers stay supervised and the time limit applies.
         final CompletableFuture<Integer> exitCode =
-                CompletableFuture.supplyAsync(() -> Fencegate.run(terminal, words), TestDeployment::startDaemon);
+                CompletableFuture.supplyAsync(() -> Fencegate.run(terminal, words), PackagedDeployment::startDaemon);
         await(description + " to end", exitCode::isDone);
         if (exitCode.join() != 0) {
             throw Checks.violation(description + " exited with " + exitCode.join() + ": " + out.toString(UTF_8) + " "
