@@ -1,14 +1,14 @@
 package io.fencegate.verification.diskfull;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.load.ComparisonResult;
-import io.fencegate.verification.harness.server.GatewayHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,9 +48,9 @@ public final class DiskfullCommand extends IsolatedCommand {
     }
 
     private boolean play(final String kind) {
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-diskfull-")) {
-            final Path files = deployment.directory().resolve("files");
-            mount(kind, deployment.directory(), files);
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-diskfull-")) {
+            final Path files = deployment.root().resolve("files");
+            mount(kind, deployment.root(), files);
             try (GatewayHost host = new GatewayHost(deployment, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {
                 final FullDisk disk = new FullDisk(host, files, BALLAST_LENGTH, step -> print(kind, step));
                 final Path journal = files.resolve("journal");

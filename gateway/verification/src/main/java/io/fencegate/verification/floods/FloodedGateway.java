@@ -2,19 +2,19 @@ package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
 import io.fencegate.app.process.LineMessage;
-import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.Threading;
 import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
@@ -28,7 +28,7 @@ final class FloodedGateway implements AutoCloseable {
     private static final long WARMUP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARMUP_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    private final ServerProcess gateway;
+    private final SupervisedServer gateway;
     private final WorkerProcess flooder;
     private final Aeron aeron;
     private final Neighbour neighbour;
@@ -39,16 +39,18 @@ final class FloodedGateway implements AutoCloseable {
      *
      * @param deployment that ends them
      */
-    FloodedGateway(final LocalDeployment deployment) {
-        final Path keyFile = DataDirectory.sealKey(deployment.directory());
-        final SealKey key = SealKeyFile.create(keyFile);
-        final String aeronDirectory =
-                deployment.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
-        gateway = deployment.startServer(
-                "gateway", "gateway", "--floor", "0", "--set", Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
+    FloodedGateway(final ClassPathDeployment deployment) {
+        final Path keyFile = deployment.keyFile();
+        final SealKey key = new SealKeyFile(keyFile).live().get(0);
+        final SupervisedServer driver = deployment.server("driver", "driver");
+        driver.start();
+        driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
+        gateway = deployment.server("gateway", "gateway", "--floor", 0, deployment.options(Map.of()));
+        gateway.start();
+        final String aeronDirectory = gateway.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         neighbour = new Neighbour(aeronDirectory, key);
-        flooder = deployment.startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
+        flooder = deployment.processes().startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
     }
 
     /**

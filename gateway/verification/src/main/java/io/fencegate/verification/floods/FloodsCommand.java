@@ -1,9 +1,9 @@
 package io.fencegate.verification.floods;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.TestCommand;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +64,7 @@ public final class FloodsCommand extends TestCommand {
     public Integer call() {
         final List<Flood> floods = chosen();
         printNotice("starting a media driver, a gateway and a hostile client ...");
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-floods-");
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(deployment)) {
             if (isLendingCores) {
                 gateway.lendCores();

@@ -1,15 +1,15 @@
 package io.fencegate.verification.kills;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.TestCommand;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
-import io.fencegate.verification.harness.server.GatewayHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +73,7 @@ public final class KillsCommand extends TestCommand {
         final long fromNs = System.nanoTime();
         ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-kills-");
                 JournalDirectories journals = JournalDirectories.open(directory, "fencegate-kills-");
                 GatewayHost host =
                         new GatewayHost(deployment, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {

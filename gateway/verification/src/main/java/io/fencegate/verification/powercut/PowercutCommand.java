@@ -1,6 +1,5 @@
 package io.fencegate.verification.powercut;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.storage.durability.Durability;
@@ -9,9 +8,10 @@ import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
-import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -85,10 +85,10 @@ public final class PowercutCommand extends IsolatedCommand {
                 Settings.JOURNAL_DURABILITY.name() + "=" + durability.name().toLowerCase(Locale.ROOT),
                 Settings.JOURNAL_CEILING_HEADROOM.name() + "=" + headroom,
                 Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
-        try (LocalDeployment processes = LocalDeployment.open(null, "fencegate-powercut-");
-                SimulatedDisk disk = new SimulatedDisk(processes.directory());
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-powercut-");
+                SimulatedDisk disk = new SimulatedDisk(deployment.root());
                 JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-");
-                GatewayHost host = new GatewayHost(processes, settings)) {
+                GatewayHost host = new GatewayHost(deployment, settings)) {
             final CrashRounds rounds = new CrashRounds(
                     host,
                     () -> {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class FloodsIT {
     void aFloodIsRefusedByNameAndLeavesTheNeighbourItsWritesAndTheJournalItsSpace() {
         final Map<Flood, FloodRow> rows = new EnumMap<>(Flood.class);
         final Optional<String> refusal;
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-floods-");
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(deployment)) {
             refusal = lendCores(gateway);
             gateway.warmUp(FLOODS);

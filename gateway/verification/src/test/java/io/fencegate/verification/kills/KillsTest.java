@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
-import io.fencegate.verification.harness.server.GatewayHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class KillsTest {
     @MethodSource("durabilities")
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void whatWasAcknowledgedIsThereOnce(final String durability) {
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-kills-");
                 GatewayHost host = new GatewayHost(deployment, List.of("journal.durability=" + durability))) {
             final ComparisonResult result =
                     new CrashRounds(host, host::kill, SEED).survive(temporary.resolve("journal"), ROUNDS);
@@ -59,7 +59,7 @@ class KillsTest {
     @Tag("full")
     void aJournalThatLostItsEndIsFoundOut() {
         final Path journal = temporary.resolve("journal");
-        try (LocalDeployment deployment = LocalDeployment.open(null, "fencegate-kills-");
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-kills-");
                 GatewayHost host = new GatewayHost(deployment, List.of())) {
             final Runnable killAndForget = () -> {
                 host.kill();

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.load.Workload;
-import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -29,9 +29,9 @@ class WornDiskTest {
         assumeTrue(
                 obstacle == null, () -> "SKIPPED, no disk was worn: this machine does not let us mount: " + obstacle);
         final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
-        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-worn-");
-                SimulatedDisk disk = new SimulatedDisk(stage.directory());
-                GatewayHost host = new GatewayHost(stage, settings);
+        try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-worn-");
+                SimulatedDisk disk = new SimulatedDisk(deployment.root());
+                GatewayHost host = new GatewayHost(deployment, settings);
                 Workload workload = new Workload(host.aeronDirectory(), host.key(), 1, 16)) {
             host.begin(disk.files().resolve("journal"));
             Await.working(workload::write, () -> host.isReady() && workload.acknowledged() > 0, "an answer");

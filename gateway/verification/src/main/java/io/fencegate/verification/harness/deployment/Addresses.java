@@ -1,7 +1,9 @@
 package io.fencegate.verification.harness.deployment;
 
+import io.fencegate.assembly.config.Settings;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +46,15 @@ public record Addresses(List<String> hosts, int port, int portsPerMember) {
     /** Returns the value of {@code client.gateway.channel}. */
     public String gatewayChannels() {
         return join(member -> "aeron:udp?endpoint=" + endpoint(member, 0) + "|control=" + endpoint(member, 1));
+    }
+
+    /** Returns the settings with which a single gateway listens here. */
+    public Map<String, String> singleGatewaySettings() {
+        return Map.of(
+                Settings.GATEWAY_UDP_REQUESTS.name(),
+                endpoint(0, 0),
+                Settings.GATEWAY_UDP_RESPONSES.name(),
+                endpoint(0, 1));
     }
 
     private String join(final IntFunction<String> part) {

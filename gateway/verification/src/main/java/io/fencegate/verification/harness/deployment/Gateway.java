@@ -98,8 +98,7 @@ public final class Gateway implements AutoCloseable {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
             settings.put(Settings.GATEWAY_MEMBERS.name(), addresses.members());
         } else {
-            settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), addresses.endpoint(0, 0));
-            settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), addresses.endpoint(0, 1));
+            settings.putAll(addresses.singleGatewaySettings());
         }
         return deployment.options(settings);
     }

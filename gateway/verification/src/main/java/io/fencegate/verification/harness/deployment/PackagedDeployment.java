@@ -5,40 +5,29 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.output.Terminal;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.verification.harness.Checks;
-import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.server.SupervisedServer;
-import io.fencegate.verification.harness.server.Supervisor;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/**
- * The packaged product in a directory. It starts the servers and commands through the shipped launcher, and supervises
- * the servers whenever it waits. Not thread-safe.
- */
-public final class PackagedDeployment {
+/** Runs the servers and commands of the packaged product through the shipped launcher. Not thread-safe. */
+public final class PackagedDeployment extends TestDeployment {
     /** The address of the sequencer that {@link #startSequencer} starts. */
     public static final Addresses SEQUENCER = Addresses.local(1, 13110);
 
     private static final int PROXY_PORT_FIRST = 13700;
     private static final int AUDITS_AT_ONCE = 3;
 
-    private final Supervisor supervisor = new Supervisor();
     private final Installation installation;
-    private final Path root;
     private final AtomicInteger commands;
     private final boolean runsInProcess;
 
@@ -50,8 +39,6 @@ public final class PackagedDeployment {
      */
     public PackagedDeployment(final Installation installation, final Path root, final boolean runsInProcess) {
         this(installation, root, runsInProcess, new AtomicInteger());
-        Shell.run("mkdir", "-p", root.toString());
-        SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
     private PackagedDeployment(
@@ -59,30 +46,20 @@ public final class PackagedDeployment {
             final Path root,
             final boolean runsInProcess,
             final AtomicInteger commands) {
+        super(root);
         this.runsInProcess = runsInProcess;
         this.installation = installation;
-        this.root = root;
         this.commands = commands;
     }
 
     /** Returns a product with the same files and a supervisor of its own. */
     public PackagedDeployment forOtherThread() {
-        return new PackagedDeployment(installation, root, runsInProcess, commands);
-    }
-
-    /** Returns the directory that holds all files. */
-    public Path root() {
-        return root;
-    }
-
-    /** Returns the directory of the logs. */
-    public Path logs() {
-        return root.resolve("log");
+        return new PackagedDeployment(installation, root(), runsInProcess, commands);
     }
 
     /** Returns the sequencer's data directory. */
     public Path sequencerDirectory() {
-        return root.resolve("sequencer");
+        return root().resolve("sequencer");
     }
 
     /** Starts a sequencer of one node on loopback with further options, without waiting for it. */
@@ -100,7 +77,7 @@ public final class PackagedDeployment {
         final List<String> servers = List.of(
                 "--set=client.sequencer.endpoints=" + sequencer.sequencerEndpoints(),
                 "--set=client.gateway.channel=" + channels);
-        return server(name, "proxy", "--dir", root.resolve(name), servers, options);
+        return server(name, "proxy", "--dir", root().resolve(name), servers, options);
     }
 
     /** Returns a stopped proxy of the sequencer on loopback, with a number from 0. */
@@ -115,32 +92,21 @@ public final class PackagedDeployment {
         return PROXY_PORT_FIRST + index;
     }
 
-    /** Returns settings, by name, and the seal key as the options of a command. */
-    public List<String> options(final Map<String, String> settings) {
-        final Map<String, String> all = new TreeMap<>(settings);
-        all.putIfAbsent(
-                Settings.SEAL_KEY_FILE.name(), DataDirectory.sealKey(root).toString());
-        return all.entrySet().stream()
-                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
-                .toList();
-    }
-
-    /** Returns a stopped server, which is supervised from now on. An argument that is a list is expanded. */
-    public SupervisedServer server(final String name, final Object... args) {
-        return supervisor.add(new SupervisedServer(name, logs(), serverCommand(args), List.of()));
+    @Override
+    public ChildProcess launchServer(final String name, final Object... args) {
+        return ChildProcess.startCommand(name, logs(), serverCommand(args));
     }
 
     /** As under systemd, a server has its own session. In that of the clients, it would starve on a busy machine. */
     List<String> serverCommand(final Object... args) {
-        return Stream.concat(Stream.of("setsid"), launcher(expand(args)).stream())
-                .toList();
+        return Stream.concat(Stream.of("setsid"), launcher(args).stream()).toList();
     }
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
         final String name = "command" + commands.incrementAndGet() + "-"
                 + expand(args).findFirst().orElseThrow();
-        final List<String> command = launcher(expand(args));
+        final List<String> command = launcher(args);
         return new Invocation(
                 "fencegate " + Stream.of(args).map(Object::toString).toList(),
                 ChildProcess.startCommand(name, logs(), command),
@@ -152,7 +118,7 @@ public final class PackagedDeployment {
         if (!runsInProcess) {
             return finish(start(args)).requireSuccess().out();
         }
-        final String[] words = expand(args).map(Object::toString).toArray(String[]::new);
+        final String[] words = expand(args).toArray(String[]::new);
         final String description = "fencegate " + List.of(words);
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -194,27 +160,13 @@ public final class PackagedDeployment {
         return invocation;
     }
 
-    /** Returns the supervisor of its servers. */
-    public Supervisor supervisor() {
-        return supervisor;
-    }
-
-    /** Waits for a condition, as the supervisor does. */
-    public void await(final String what, final BooleanSupplier condition) {
-        supervisor.await(what, condition);
-    }
-
     private static void startDaemon(final Runnable command) {
         final Thread thread = new Thread(command, "command");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private static Stream<?> expand(final Object... args) {
-        return Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg));
-    }
-
-    private List<String> launcher(final Stream<?> args) {
-        return installation.command(List.of(), args.map(Object::toString).toList());
+    private List<String> launcher(final Object... args) {
+        return installation.command(List.of(), expand(args).toList());
     }
 }

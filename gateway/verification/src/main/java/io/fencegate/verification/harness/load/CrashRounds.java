@@ -2,7 +2,7 @@ package io.fencegate.verification.harness.load;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.server.GatewayHost;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;

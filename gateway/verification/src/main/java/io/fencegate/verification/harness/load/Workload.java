@@ -8,7 +8,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.verification.harness.Await;
-import io.fencegate.verification.harness.server.GatewayHost;
+import io.fencegate.verification.harness.deployment.GatewayHost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

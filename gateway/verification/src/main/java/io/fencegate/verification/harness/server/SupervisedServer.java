@@ -174,7 +174,7 @@ public class SupervisedServer {
      *
      * @throws CommandException NOT_REACHABLE if it exited before that
      */
-    boolean pollReady() {
+    public boolean pollReady() {
         while (readyLine == null) {
             final String line = process.poll();
             if (line == null) {

@@ -1,17 +1,15 @@
 package io.fencegate.verification.network.resilience;
 
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Configuration;
-import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.SharedMemory;
-import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.harness.deployment.Addresses;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -25,7 +23,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -37,7 +34,7 @@ import java.util.stream.IntStream;
  *        └── local clients
  * </pre>
  *
- * <p>The {@link LocalDeployment} ends them. Not thread-safe.
+ * <p>The {@link ClassPathDeployment} ends them. Not thread-safe.
  */
 final class LoopbackDeployment {
     private static final int NODES = 3;
@@ -45,12 +42,12 @@ final class LoopbackDeployment {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long COMMAND_TIMEOUT_MS = 10_000;
 
-    private final Supervisor supervisor = new Supervisor();
+    private final Supervisor supervisor;
     private final int portFirst = PortFinder.inARow(HOST, NODES * MemberEndpoints.PORTS + 2);
     private final Addresses nodeAddresses =
             new Addresses(Collections.nCopies(NODES, HOST), portFirst, MemberEndpoints.PORTS);
     private final Addresses gatewayAddress = new Addresses(List.of(HOST), portFirst + NODES * MemberEndpoints.PORTS, 0);
-    private final LocalDeployment processes;
+    private final ClassPathDeployment deployment;
     private final Path memory;
     private final List<SupervisedServer> nodes;
     private final ServerCluster<SupervisedServer> sequencer;
@@ -60,24 +57,26 @@ final class LoopbackDeployment {
     private long floor;
 
     /** Starts nothing yet. The client's media driver gives up on a client that is silent for {@code livenessMs}. */
-    public LoopbackDeployment(final LocalDeployment processes, final long livenessMs) {
-        this.processes = processes;
+    LoopbackDeployment(final ClassPathDeployment deployment, final long livenessMs) {
+        this.deployment = deployment;
+        supervisor = deployment.supervisor();
         memory = createMemoryDirectory();
-        processes.removeAtEnd(memory);
-        SealKeyFile.create(DataDirectory.sealKey(processes.directory()));
+        deployment.processes().removeAtEnd(memory);
+        final List<String> members = options(Map.of(Settings.SEQUENCER_MEMBERS.name(), nodeAddresses.members()));
         nodes = IntStream.range(0, NODES)
-                .mapToObj(id -> supervise("node " + id, name -> launchNode(name, id)))
+                .mapToObj(id -> deployment.server("node " + id, "sequencer", "--node", id, members))
                 .toList();
         sequencer = new ServerCluster<>("sequencer", nodes, this::aeronDirectoryOf);
-        driver = supervise("driver", name -> launchServer(name, List.of("driver"), Map.of()));
-        gateway = supervise("gateway", this::launchGateway);
+        driver = deployment.server("driver", "driver", options(Map.of()));
+        gateway = deployment.supervise("gateway", this::launchGateway);
         final List<String> main =
                 List.of(ClientDriver.class.getName(), remoteAeronDirectory(), Long.toString(livenessMs));
-        clientDriver = supervise("client's driver", name -> processes.launchWorker(name, ChildProcess.flags(), main));
+        clientDriver = deployment.supervise(
+                "client's driver", name -> deployment.processes().launchWorker(name, ChildProcess.flags(), main));
     }
 
     /** Starts every process that is down, resumes every paused one, and reconnects the client's driver. */
-    public void startAll() {
+    void startAll() {
         final List<SupervisedServer> all = new ArrayList<>(List.of(driver, clientDriver, gateway));
         all.addAll(nodes);
         for (final SupervisedServer server : all) {
@@ -94,68 +93,68 @@ final class LoopbackDeployment {
     }
 
     /** Starts the gateway with a token floor, and waits until it is ready. */
-    public void startGateway(final long tokenFloor) {
+    void startGateway(final long tokenFloor) {
         floor = tokenFloor;
         supervisor.start(List.of(gateway));
     }
 
     /** Drops all packets to and from the client's driver. */
-    public void disconnectClient() {
+    void disconnectClient() {
         command(ClientDriver.DISCONNECT);
     }
 
     /** Undoes {@link #disconnectClient}. */
-    public void reconnectClient() {
+    void reconnectClient() {
         command(ClientDriver.RECONNECT);
     }
 
     /** Returns the supervisor of all servers. */
-    public Supervisor supervisor() {
+    Supervisor supervisor() {
         return supervisor;
     }
 
     /** Returns the sequencer's nodes. */
-    public List<SupervisedServer> nodes() {
+    List<SupervisedServer> nodes() {
         return nodes;
     }
 
     /** Returns the sequencer as a cluster. */
-    public ServerCluster<SupervisedServer> sequencer() {
+    ServerCluster<SupervisedServer> sequencer() {
         return sequencer;
     }
 
     /** Returns the gateway. */
-    public SupervisedServer gateway() {
+    SupervisedServer gateway() {
         return gateway;
     }
 
     /** Returns the media driver of the remote clients. */
-    public SupervisedServer clientDriver() {
+    SupervisedServer clientDriver() {
         return clientDriver;
     }
 
     /** Returns the gateway's journal directory. */
-    public Path journal() {
-        return DataDirectory.journal(processes.directory());
+    Path journal() {
+        return DataDirectory.journal(deployment.root());
     }
 
     /** Returns the sequencer's endpoints for clients. */
-    public String sequencerEndpoints() {
+    String sequencerEndpoints() {
         return nodeAddresses.sequencerEndpoints();
     }
 
     /** Returns the gateway's channel for remote clients. */
-    public String gatewayChannel() {
+    String gatewayChannel() {
         return gatewayAddress.gatewayChannels();
     }
 
     /** Returns the media driver directory for remote clients. */
-    public String remoteAeronDirectory() {
+    String remoteAeronDirectory() {
         return memory.resolve("client").toString();
     }
 
     /** Returns the media driver directory for clients that reach the gateway over IPC. The driver must be running. */
-    public String localAeronDirectory() {
+    String localAeronDirectory() {
         return driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
     }
 
@@ -164,45 +163,21 @@ final class LoopbackDeployment {
         clientDriver.process().await(COMMAND_TIMEOUT_MS);
     }
 
-    private SupervisedServer supervise(final String name, final Function<String, ChildProcess> launcher) {
-        return supervisor.add(
-                new SupervisedServer(name, processes.directory().resolve("log"), () -> launcher.apply(name)));
-    }
-
-    private ChildProcess launchNode(final String name, final int id) {
-        return launchServer(
-                name,
-                List.of("sequencer", "--node", Integer.toString(id)),
-                Map.of(Settings.SEQUENCER_MEMBERS, nodeAddresses.members()));
-    }
-
     private ChildProcess launchGateway(final String name) {
-        return launchServer(
-                name,
-                List.of("gateway", "--floor", Long.toString(floor)),
-                Map.of(
-                        Settings.GATEWAY_UDP_REQUESTS,
-                        gatewayAddress.endpoint(0, 0),
-                        Settings.GATEWAY_UDP_RESPONSES,
-                        gatewayAddress.endpoint(0, 1)));
+        return deployment.launchServer(
+                name, "gateway", "--floor", floor, options(gatewayAddress.singleGatewaySettings()));
     }
 
-    private ChildProcess launchServer(
-            final String name, final List<String> command, final Map<Setting<?>, String> own) {
-        final Map<Setting<?>, String> settings = new HashMap<>(own);
-        settings.put(Settings.MEMORY_DIRECTORY, memory.toString());
-        settings.put(
-                Settings.SEAL_KEY_FILE,
-                DataDirectory.sealKey(processes.directory()).toString());
-        final List<String> args = new ArrayList<>(command);
-        settings.forEach((setting, value) -> args.addAll(List.of("--set", setting.name() + "=" + value)));
-        return processes.launchServer(name, args.toArray(String[]::new));
+    private List<String> options(final Map<String, String> own) {
+        final Map<String, String> settings = new HashMap<>(own);
+        settings.put(Settings.MEMORY_DIRECTORY.name(), memory.toString());
+        return deployment.options(settings);
     }
 
     private Path aeronDirectoryOf(final int id) {
         final Source source = new Source("harness", Map.of(Settings.MEMORY_DIRECTORY.name(), memory.toString()));
         return SharedMemory.of(Configuration.of(Settings.own(), List.of(source)))
-                .deployedNode(DataDirectory.sequencer(processes.directory()), id);
+                .deployedNode(DataDirectory.sequencer(deployment.root()), id);
     }
 
     private static Path createMemoryDirectory() {

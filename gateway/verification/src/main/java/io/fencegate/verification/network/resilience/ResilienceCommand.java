@@ -1,9 +1,9 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.TestCommand;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +65,8 @@ public final class ResilienceCommand extends TestCommand {
         }
         printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
         final List<FaultResult> results = new ArrayList<>();
-        try (LocalDeployment processes = LocalDeployment.open(keep, "fencegate-chaos-")) {
-            final ResilienceRun run = new ResilienceRun(processes, full ? Timeouts.FULL : Timeouts.SHORT);
+        try (ClassPathDeployment host = ClassPathDeployment.open(keep, "fencegate-chaos-")) {
+            final ResilienceRun run = new ResilienceRun(host, full ? Timeouts.FULL : Timeouts.SHORT);
             for (final RecoveryFault fault : faults) {
                 printNotice("fault " + fault.number() + ": " + fault.title() + " ...");
                 final FaultResult result = run.inject(fault);

@@ -1,8 +1,8 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.network.resilience.client.ClientProcess;
@@ -18,7 +18,7 @@ final class ResilienceRun {
     private static final long WRITE_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(5);
 
     private final long originNs = System.nanoTime();
-    private final LocalDeployment processes;
+    private final ClassPathDeployment host;
     private final Timeouts timeouts;
     private final LoopbackDeployment deployment;
     private ClientProcess remote;
@@ -30,14 +30,14 @@ final class ResilienceRun {
     private boolean isRestartNeeded;
 
     /**
-     * Starts servers and clients, which the processes ends.
+     * Starts servers and clients, which end when the host is closed.
      *
      * @throws CommandException NOT_REACHABLE if a process does not start
      */
-    ResilienceRun(final LocalDeployment processes, final Timeouts timeouts) {
-        this.processes = processes;
+    ResilienceRun(final ClassPathDeployment host, final Timeouts timeouts) {
+        this.host = host;
         this.timeouts = timeouts;
-        deployment = new LoopbackDeployment(processes, timeouts.livenessMs());
+        deployment = new LoopbackDeployment(host, timeouts.livenessMs());
         try {
             start();
         } catch (final CommandException failed) {
@@ -103,7 +103,7 @@ final class ResilienceRun {
         deployment.sequencer().awaitLeader();
         final String sequencer = deployment.sequencerEndpoints();
         remote = new ClientProcess(
-                processes,
+                host.processes(),
                 "client A",
                 new ClientProcess.Setup(
                         deployment.remoteAeronDirectory(),
@@ -113,7 +113,7 @@ final class ResilienceRun {
                         List.of(WRITE_TIMEOUT_MS, timeouts.writeMs())),
                 originNs);
         local = new ClientProcess(
-                processes,
+                host.processes(),
                 "clients B and C",
                 new ClientProcess.Setup(
                         deployment.localAeronDirectory(),
@@ -142,6 +142,6 @@ final class ResilienceRun {
     }
 
     private Path logFile(final RecoveryFault fault, final String extension) {
-        return processes.directory().resolve("log").resolve("fault " + fault.number() + "." + extension);
+        return host.logs().resolve("fault " + fault.number() + "." + extension);
     }
 }

@@ -1,4 +1,4 @@
-package io.fencegate.verification.harness.server;
+package io.fencegate.verification.harness.deployment;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;

@@ -1,20 +1,19 @@
-package io.fencegate.verification.harness.server;
+package io.fencegate.verification.harness.deployment;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.DriverProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.status.HeartbeatTimestamp;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.io.File;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
@@ -23,7 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.IoUtil;
-import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
@@ -39,10 +37,9 @@ public final class GatewayHost implements AutoCloseable {
     /** A gateway that lives for a second is gone before the optimising compiler has paid. */
     private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
-    private final LocalDeployment processes;
+    private final ClassPathDeployment deployment;
     private final MediaDriver driver;
     private final MappedByteBuffer driverFile;
-    private final SealKey key;
     private final SupervisedServer gateway;
     private final List<String> settings = new ArrayList<>();
     private final List<String> flags = new ArrayList<>(ChildProcess.flags());
@@ -52,15 +49,13 @@ public final class GatewayHost implements AutoCloseable {
     private ChildProcess standby;
 
     /** Starts the media driver. The gateways get the settings, each as {@code name=value}. */
-    public GatewayHost(final LocalDeployment processes, final List<String> settings) {
-        this.processes = processes;
-        gateway = new SupervisedServer("gateway", processes.directory().resolve("log"), this::takeStandby);
+    public GatewayHost(final ClassPathDeployment deployment, final List<String> settings) {
+        this.deployment = deployment;
+        gateway = deployment.supervise("gateway", name -> takeStandby());
         flags.add(QUICK_COMPILER_ONLY);
-        final Path keyFile = DataDirectory.sealKey(processes.directory());
-        key = SealKeyFile.create(keyFile);
         this.settings.addAll(settings);
         this.settings.add(Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + SEGMENT_LENGTH);
-        this.settings.add(Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
+        this.settings.add(Settings.SEAL_KEY_FILE.name() + "=" + deployment.keyFile());
         driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()));
         driverFile = IoUtil.mapExistingFile(new File(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE), "cnc");
     }
@@ -72,12 +67,12 @@ public final class GatewayHost implements AutoCloseable {
 
     /** Returns the key with which the gateways verify grants. */
     public SealKey key() {
-        return key;
+        return new SealKeyFile(deployment.keyFile()).live().get(0);
     }
 
     /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */
     public void hasten(final Path journal) {
-        final Path classData = processes.directory().resolve("gateway.jsa");
+        final Path classData = deployment.root().resolve("gateway.jsa");
         flags.add("-XX:ArchiveClassesAtExit=" + classData);
         begin(journal, StandbyGateway.REHEARSAL);
         Await.system(() -> !gateway.isAlive(), "the end of a rehearsal");
@@ -89,10 +84,10 @@ public final class GatewayHost implements AutoCloseable {
     /** Starts the JVM of the next gateway, which waits until it is needed. */
     public void standBy() {
         if (standby == null) {
-            final List<String> main = new ArrayList<>(List.of(
-                    StandbyGateway.class.getName(), processes.directory().toString(), aeronDirectory()));
+            final List<String> main = new ArrayList<>(
+                    List.of(StandbyGateway.class.getName(), deployment.root().toString(), aeronDirectory()));
             main.addAll(settings);
-            standby = processes.launchWorker("gateway", flags, main);
+            standby = deployment.processes().launchWorker("gateway", flags, main);
         }
     }
 
@@ -167,11 +162,9 @@ public final class GatewayHost implements AutoCloseable {
 
     private Set<Long> connected() {
         final Set<Long> clients = new HashSet<>();
-        final MutableLong client = new MutableLong();
         driver.context().countersManager().forEach((counterId, typeId, keyBuffer, label) -> {
             if (typeId == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
-                client.set(keyBuffer.getLong(HeartbeatTimestamp.REGISTRATION_ID_OFFSET));
-                clients.add(client.get());
+                clients.add(keyBuffer.getLong(HeartbeatTimestamp.REGISTRATION_ID_OFFSET));
             }
         });
         return clients;
