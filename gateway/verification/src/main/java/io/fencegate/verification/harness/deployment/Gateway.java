@@ -3,7 +3,6 @@ package io.fencegate.verification.harness.deployment;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.core.grant.Partition;
-import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Files;
@@ -182,6 +181,6 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         shutDown();
-        nodes.forEach(node -> Shell.run("umount", "--lazy", node.disk().root().toString()));
+        nodes.forEach(node -> node.disk().close());
     }
 }

@@ -15,11 +15,13 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** One server's data directory, a file system of its own: a tmpfs, or ext4 in an image file. Not thread-safe. */
-public final class Disk {
-    private static final String SIZE = "size=4g";
+public final class Disk implements AutoCloseable {
+    private static final String SIZE_DEFAULT = "4g";
+    private static final String BALLAST = "ballast";
 
     private final Path root;
     private final boolean isImage;
+    private final String size;
 
     /** Mounts an empty tmpfs. */
     public Disk(final Path root) {
@@ -32,12 +34,18 @@ public final class Disk {
      * @param images the directory for an ext4 image, whose syncs reach that directory's device; or null for a tmpfs
      */
     public Disk(final Path root, final Path images) {
+        this(root, images, SIZE_DEFAULT);
+    }
+
+    /** Like {@link #Disk(Path, Path)}, with a size such as {@code 160m}. */
+    public Disk(final Path root, final Path images, final String size) {
         this.root = root;
+        this.size = size;
         isImage = images != null;
         if (isImage) {
             mountImage(images);
         } else {
-            Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", SIZE, "disk", root.toString());
+            Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", "size=" + size, "disk", root.toString());
         }
     }
 
@@ -45,7 +53,7 @@ public final class Disk {
     private void mountImage(final Path images) {
         final String image = Shell.output("mktemp", "--tmpdir=" + images, "fencegate-XXXXXXXX.img");
         try {
-            Shell.run("truncate", "--" + SIZE, image);
+            Shell.run("truncate", "--size=" + size, image);
             Shell.run("mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,lazy_journal_init=1", image);
             // Discards keep the image sparse.
             Shell.run("mount", "--mkdir", "-o", "loop,discard,noinit_itable", image, root.toString());
@@ -68,20 +76,25 @@ public final class Disk {
 
     /** Leaves no free space. */
     public void fill() {
-        final File files = root.toFile();
-        if (files.getUsableSpace() == 0) {
+        if (root.toFile().getUsableSpace() == 0) {
             return;
         }
         if (isImage) {
             // It takes what there is, without writing it, and then fails.
-            Shell.tryRun("fallocate", "--length", "4g", root.resolve("ballast").toString());
+            Shell.tryRun("fallocate", "--length", size, root.resolve(BALLAST).toString());
         } else {
             shrink(64 << 10);
         }
-        try (FileChannel rest =
-                FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            while (files.getUsableSpace() > 0) {
-                rest.write(ByteBuffer.allocate(4096));
+        occupy(Long.MAX_VALUE);
+    }
+
+    /** Appends a number of bytes to an unrelated file, or as many as fit. */
+    public void occupy(final long bytes) {
+        try (FileChannel ballast =
+                FileChannel.open(root.resolve(BALLAST), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            long written = 0;
+            while (written < bytes) {
+                written += ballast.write(ByteBuffer.allocate(4096));
             }
         } catch (final IOException expected) {
             // The disk is full.
@@ -101,12 +114,12 @@ public final class Disk {
                 "the disk to shrink");
     }
 
-    /** Undoes {@link #fill} and {@link #shrink}. */
+    /** Undoes {@link #fill}, {@link #occupy} and {@link #shrink}. */
     public void free() {
         if (!isImage) {
-            Shell.run("mount", "-o", "remount," + SIZE, root.toString());
+            Shell.run("mount", "-o", "remount,size=" + size, root.toString());
         }
-        IoUtil.delete(root.resolve("ballast").toFile(), false);
+        IoUtil.delete(root.resolve(BALLAST).toFile(), false);
     }
 
     /** Deletes everything. */
@@ -146,5 +159,11 @@ public final class Disk {
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** Unmounts it. */
+    @Override
+    public void close() {
+        Shell.run("umount", "--lazy", root.toString());
     }
 }
