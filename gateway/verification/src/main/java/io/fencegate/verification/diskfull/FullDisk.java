@@ -6,7 +6,6 @@ import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.deployment.GatewayHost;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.load.ComparisonResult;
-import io.fencegate.verification.harness.load.JournalComparison;
 import io.fencegate.verification.harness.load.Workload;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,7 @@ final class FullDisk {
 
     /** Takes all steps with a new journal on the disk, and compares that with the responses. */
     ComparisonResult run(final Path journal) {
-        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
+        try (Workload workload = new Workload(host, RESOURCES, WINDOW)) {
             disk.occupy(BALLAST_LENGTH);
             host.begin(journal);
             step("the gateway fills it", await(workload, () -> workload.refusedFull() > 0, "STORAGE_FULL"), workload);
@@ -46,9 +45,7 @@ final class FullDisk {
                     "there is space again",
                     await(workload, () -> workload.acknowledged() > enough, "writes to resume"),
                     workload);
-            workload.settle(host);
-            final ComparisonResult result = JournalComparison.of(journal, workload, true);
-            return workload.wrong() == null ? result : result.broken(workload.wrong());
+            return workload.finish(journal);
         } catch (final CommandException broken) {
             return ComparisonResult.NOTHING.broken(broken.getMessage());
         }

@@ -2,8 +2,7 @@ package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
 import io.fencegate.app.process.LineMessage;
-import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.core.grant.SealKey;
+import io.fencegate.verification.harness.load.GrantIssuer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -34,12 +33,12 @@ final class FloodActor {
     private final byte[] idleness = new byte[4096];
     private final Random random = new Random(2);
     private final Aeron aeron;
-    private final SealKey key;
+    private final GrantIssuer issuer;
     private FloodGenerator generator;
 
-    private FloodActor(final Aeron aeron, final SealKey key) {
+    private FloodActor(final Aeron aeron, final GrantIssuer issuer) {
         this.aeron = aeron;
-        this.key = key;
+        this.issuer = issuer;
     }
 
     /**
@@ -52,8 +51,7 @@ final class FloodActor {
     public static void main(final String[] args) throws IOException, InterruptedException {
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(args[0]));
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            final FloodActor actor = new FloodActor(
-                    aeron, new SealKeyFile(Path.of(args[1])).live().get(0));
+            final FloodActor actor = new FloodActor(aeron, new GrantIssuer(Path.of(args[1])));
             final Thread pouring = new Thread(actor::run, THREAD);
             pouring.setDaemon(true);
             pouring.start();
@@ -82,7 +80,7 @@ final class FloodActor {
 
     private void obey(final LineMessage order) {
         if (order.type().equals(POUR)) {
-            generator = new FloodGenerator(Flood.valueOf(order.text("flood")), aeron, key, order.number("serial"));
+            generator = new FloodGenerator(Flood.valueOf(order.text("flood")), aeron, issuer, order.number("serial"));
             while (generator.sent() == 0) {
                 generator.pour();
             }

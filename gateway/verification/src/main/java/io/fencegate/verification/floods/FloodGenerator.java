@@ -5,11 +5,10 @@ import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
-import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.verification.harness.Await;
-import java.nio.charset.StandardCharsets;
+import io.fencegate.verification.harness.load.GrantIssuer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;
@@ -43,7 +42,7 @@ final class FloodGenerator implements AutoCloseable {
     private final byte[] line = new byte[64];
     private final Flood flood;
     private final Aeron aeron;
-    private final Sealer sealer;
+    private final GrantIssuer issuer;
     private final long token;
     private WireClient flooder;
     private long serial;
@@ -54,15 +53,15 @@ final class FloodGenerator implements AutoCloseable {
      *
      * @param flood to pour
      * @param aeron client of the gateway's media driver
-     * @param key of the seals
+     * @param issuer seals its grants
      * @param serial above that of every token so far
      */
-    FloodGenerator(final Flood flood, final Aeron aeron, final SealKey key, final long serial) {
+    FloodGenerator(final Flood flood, final Aeron aeron, final GrantIssuer issuer, final long serial) {
         this.flood = flood;
         this.aeron = aeron;
         this.serial = serial;
         record = new byte[flood == Flood.LONGREADS ? WireLimits.PAYLOAD_LENGTH_MAX : RECORD_LENGTH];
-        sealer = Sealer.of(key);
+        this.issuer = issuer;
         token = Token.of(1, serial);
         flooder = new WireClient(aeron, CLIENT_ID);
         if (flood != Flood.HELLOS && flood != Flood.CROWDS) {
@@ -107,9 +106,8 @@ final class FloodGenerator implements AutoCloseable {
     }
 
     private boolean open(final WireClient client, final String resource, final long clientId) {
-        final byte[] name = resource.getBytes(StandardCharsets.UTF_8);
-        final long granted = Token.of(1, serial);
-        return client.open(resource, granted, sealer.seal(granted, clientId, new UnsafeBuffer(name), 0, name.length));
+        final Grant grant = issuer.grant(resource, serial, clientId);
+        return client.open(resource, grant.token(), grant.seal());
     }
 
     /** Sends the next request unless there is back pressure, and polls responses. */

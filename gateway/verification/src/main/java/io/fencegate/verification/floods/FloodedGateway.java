@@ -4,12 +4,11 @@ import io.aeron.Aeron;
 import io.fencegate.app.process.LineMessage;
 import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.assembly.config.Settings;
-import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.core.grant.SealKey;
 import io.fencegate.harness.Paired;
 import io.fencegate.storage.Threading;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.deployment.ClassPathDeployment;
+import io.fencegate.verification.harness.load.GrantIssuer;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ final class FloodedGateway implements AutoCloseable {
      */
     FloodedGateway(final ClassPathDeployment deployment) {
         final Path keyFile = deployment.keyFile();
-        final SealKey key = new SealKeyFile(keyFile).live().get(0);
         final SupervisedServer driver = deployment.server("driver", "driver");
         driver.start();
         driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
@@ -49,7 +47,7 @@ final class FloodedGateway implements AutoCloseable {
         gateway.start();
         final String aeronDirectory = gateway.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
-        neighbour = new Neighbour(aeronDirectory, key);
+        neighbour = new Neighbour(aeronDirectory, new GrantIssuer(keyFile));
         flooder = deployment.processes().startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
     }
 

@@ -3,12 +3,7 @@ package io.fencegate.verification.floods;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.grant.Token;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import io.fencegate.verification.harness.load.GrantIssuer;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,25 +16,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Neighbour implements AutoCloseable {
     private static final String RESOURCE = "neighbour";
     private static final int PAYLOAD_LENGTH = 64;
-    private static final long TTL_MS = TimeUnit.HOURS.toMillis(1);
 
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
     private final FencegateClient client;
     private final FencedWriter writer;
     private long written;
 
-    /**
-     * Connects and opens its resource.
-     *
-     * @param aeronDirectory of the gateway's media driver
-     * @param key of the seals
-     */
-    Neighbour(final String aeronDirectory, final SealKey key) {
+    /** Connects through the gateway's media driver, and opens its resource. */
+    Neighbour(final String aeronDirectory, final GrantIssuer issuer) {
         client = FencegateClient.connect(ClientConfig.of(aeronDirectory).withGateway("aeron:ipc"));
-        final UnsafeBuffer name = new UnsafeBuffer(RESOURCE.getBytes(StandardCharsets.UTF_8));
-        final long token = Token.of(1, 1);
-        final long seal = Sealer.of(key).seal(token, client.clientId(), name, 0, name.capacity());
-        writer = client.open(new Grant(RESOURCE, token, client.clientId(), TTL_MS, seal));
+        writer = client.open(issuer.grant(RESOURCE, 1, client.clientId()));
     }
 
     /**

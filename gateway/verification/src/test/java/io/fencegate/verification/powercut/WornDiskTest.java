@@ -32,7 +32,7 @@ class WornDiskTest {
         try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-worn-");
                 SimulatedDisk disk = new SimulatedDisk(deployment.root());
                 GatewayHost host = new GatewayHost(deployment, settings);
-                Workload workload = new Workload(host.aeronDirectory(), host.key(), 1, 16)) {
+                Workload workload = new Workload(host, 1, 16)) {
             host.begin(disk.files().resolve("journal"));
             Await.working(workload::write, () -> host.isReady() && workload.acknowledged() > 0, "an answer");
 

@@ -9,8 +9,6 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.driver.Drivers;
 import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.secret.SealKeyFile;
-import io.fencegate.core.grant.SealKey;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.server.SupervisedServer;
@@ -65,9 +63,9 @@ public final class GatewayHost implements AutoCloseable {
         return driver.aeronDirectoryName();
     }
 
-    /** Returns the key with which the gateways verify grants. */
-    public SealKey key() {
-        return new SealKeyFile(deployment.keyFile()).live().get(0);
+    /** Returns the file of the key with which the gateways verify grants. */
+    public Path keyFile() {
+        return deployment.keyFile();
     }
 
     /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */

@@ -31,14 +31,12 @@ public final class CrashRounds {
 
     /** Crashes gateways on one new journal, and requires every acknowledged write to survive. */
     public ComparisonResult survive(final Path directory, final int rounds) {
-        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
+        try (Workload workload = new Workload(host, RESOURCES, WINDOW)) {
             for (int round = 0; round < rounds; round++) {
                 round(directory, workload, CrashPoint.next(random), end);
             }
             host.begin(directory);
-            workload.settle(host);
-            final ComparisonResult result = JournalComparison.of(directory, workload, true);
-            return workload.wrong() == null ? result : result.broken(workload.wrong());
+            return workload.finish(directory);
         } catch (final CommandException broken) {
             return ComparisonResult.NOTHING.broken(broken.getMessage());
         }
@@ -56,7 +54,7 @@ public final class CrashRounds {
 
     /** Kills some gateways on a new journal, and then crashes one in a way that may lose acknowledged writes. */
     public ComparisonResult forget(final Path directory, final int kills) {
-        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
+        try (Workload workload = new Workload(host, RESOURCES, WINDOW)) {
             for (int round = 0; round < kills; round++) {
                 round(directory, workload, CrashPoint.next(random), host::kill);
             }

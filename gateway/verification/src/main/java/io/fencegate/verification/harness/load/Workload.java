@@ -4,17 +4,14 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.SealKey;
-import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.grant.Token;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.deployment.GatewayHost;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Two clients that write to a single gateway with thousands of writes in flight, and take resources from each other on
@@ -24,7 +21,6 @@ public final class Workload implements AutoCloseable {
     private static final int HOLDERS = 2;
     private static final int OFFER_LIMIT = 128;
     private static final int WINDOW_LENGTH = 4 << 20;
-    private static final long TTL_MS = TimeUnit.HOURS.toMillis(1);
     private static final long CALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -34,14 +30,16 @@ public final class Workload implements AutoCloseable {
     private final List<WriteTracker> trackers = new ArrayList<>();
     private final Payload payload = new Payload(0);
     private final int[] turns;
-    private final Sealer sealer;
+    private final GatewayHost host;
+    private final GrantIssuer issuer;
     private long serial;
 
     /** Connects the holders, which open the resources when a gateway serves. Each has a window of writes in flight. */
-    public Workload(final String aeronDirectory, final SealKey key, final int resources, final int window) {
-        sealer = Sealer.of(key);
+    public Workload(final GatewayHost host, final int resources, final int window) {
+        this.host = host;
+        issuer = new GrantIssuer(host.keyFile());
         turns = new int[resources];
-        final ClientConfig config = ClientConfig.of(aeronDirectory)
+        final ClientConfig config = ClientConfig.of(host.aeronDirectory())
                 .withGateway("aeron:ipc")
                 .withTimeouts(CALL_TIMEOUT_NS, ATTEMPT_TIMEOUT_NS, CALL_TIMEOUT_NS)
                 .withReconnect(PAUSE_FIRST_NS, PAUSE_LONGEST_NS)
@@ -58,16 +56,8 @@ public final class Workload implements AutoCloseable {
     public void takeOver(final int resource) {
         final FencegateClient holder = holders.get(turns[resource]++ % HOLDERS);
         serial++;
-        final String name = nameOf(resource);
-        final UnsafeBuffer bytes = new UnsafeBuffer(name.getBytes(StandardCharsets.UTF_8));
-        final long token = Token.of(1, serial);
-        final long seal = sealer.seal(token, holder.clientId(), bytes, 0, bytes.capacity());
-        final Grant grant = new Grant(name, token, holder.clientId(), TTL_MS, seal);
+        final Grant grant = issuer.grant("promise/" + resource, serial, holder.clientId());
         trackers.add(new WriteTracker(payload, grant, holder.openAsync(grant), WriteObserver.NONE));
-    }
-
-    static String nameOf(final int resource) {
-        return "promise/" + resource;
     }
 
     /** Receives outcomes, offers what there is room for, and returns the work done. */
@@ -91,13 +81,20 @@ public final class Workload implements AutoCloseable {
         return work;
     }
 
-    /** Waits for the outcome of every write, and then stops the gateway. */
-    public void settle(final GatewayHost host) {
+    /** Waits for the outcome of every write, stops the gateway, and requires its journal to have all that it acknowledged. */
+    public ComparisonResult finish(final Path journal) {
         Await.working(
                 this::poll,
                 () -> host.isReady() && trackers.stream().allMatch(WriteTracker::isSettled),
                 "the outcome of every write");
         host.end();
+        final ComparisonResult result = JournalComparison.of(journal, this, true);
+        return trackers.stream()
+                .map(WriteTracker::wrong)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(result::broken)
+                .orElse(result);
     }
 
     /** Returns whether every open has a response. */
@@ -118,15 +115,6 @@ public final class Workload implements AutoCloseable {
     /** Returns the number of writes in flight. */
     public long pending() {
         return trackers.stream().mapToLong(WriteTracker::pending).sum();
-    }
-
-    /** Returns what the client library has reported that must not happen, or null. */
-    public String wrong() {
-        return trackers.stream()
-                .map(WriteTracker::wrong)
-                .filter(report -> report != null)
-                .findFirst()
-                .orElse(null);
     }
 
     List<WriteTracker> trackers() {
