@@ -3,8 +3,6 @@ package io.fencegate.verification.network;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.ClientConfig;
-import io.fencegate.journal.JournalHash;
-import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
@@ -19,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -30,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 /** Injects faults one after another into one deployment under load, and checks the result. Not thread-safe. */
 final class NetworkRun {
     private final List<String> violations = new ArrayList<>();
-    private final Map<String, JournalHash> destroyedJournals = new LinkedHashMap<>();
     private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
     private final Terminal terminal;
     private final NetworkDeployment deployment;
@@ -107,7 +103,7 @@ final class NetworkRun {
                 fault.hitsLeader() ? leader : (leader + 1 + random.nextInt(members.size() - 1)) % members.size());
         if (fault.service() == Service.GATEWAY
                 && (fault.kind() == FaultKind.WIPE || fault.kind() == FaultKind.CORRUPT)) {
-            destroyedJournals.put(target + " before " + step, LogicalHash.of(target.journal(), 1, Long.MAX_VALUE));
+            workload.beforeDestroying(target + " before " + step, target.journal());
         }
         final Map<Operation, Long> failover = new EnumMap<>(Operation.class);
         clients.recorder().fault(fault.toString());
@@ -158,7 +154,7 @@ final class NetworkRun {
             Evidence.saveHistory(history, keep.resolve("history"));
         }
         if (isComplete) {
-            violations.addAll(workload.check(history, journals, destroyedJournals, summary));
+            violations.addAll(workload.check(history, journals, summary));
         } else {
             final FinalCheck check = new FinalCheck(summary);
             check.abortedHistory(history);

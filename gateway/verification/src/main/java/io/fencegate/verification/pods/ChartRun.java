@@ -6,8 +6,6 @@ import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.cluster.config.StorageConfig;
-import io.fencegate.journal.JournalHash;
-import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
@@ -22,9 +20,7 @@ import io.fencegate.verification.pods.kubernetes.Pod;
 import io.fencegate.verification.pods.kubernetes.Workload;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,7 +41,6 @@ final class ChartRun {
     private static final String ALLOW = "fencegate sequencer access allow " + Load.PRINCIPAL + " '' acquire watch";
 
     private final Supervisor supervisor = new Supervisor();
-    private final Map<String, JournalHash> destroyedJournals = new HashMap<>();
     private final Lab lab;
     private final Path root;
     private final ResultLine summary;
@@ -93,12 +88,12 @@ final class ChartRun {
                         .printNotice(step + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
             }
             stage = "shutdown";
-            load.finish();
+            load.workload().finish();
             stopAll();
             summary.with("restarts", restarts);
             final SortedMap<String, Path> journals = new TreeMap<>();
             IntStream.range(0, gateway.size()).forEach(member -> journals.put("member" + member, journal(member)));
-            return load.check(journals, destroyedJournals, summary);
+            return load.check(journals, summary);
         } catch (final CommandException failed) {
             cluster.pods().forEach(pod -> lab.terminal().printNotice(pod.toString()));
             return List.of(stage + ": " + failed.getMessage());
@@ -121,7 +116,7 @@ final class ChartRun {
                 load.startProxyClients(lab.random());
             }
             case LOSE_MEMBER -> {
-                destroyedJournals.put("member0", LogicalHash.of(journal(0), 1, Long.MAX_VALUE));
+                load.workload().beforeDestroying("member0", journal(0));
                 loseWithVolume(gateway, 0);
             }
             case LOSE_NODE -> loseWithVolume(sequencer, leaderOf(sequencer));

@@ -1,7 +1,6 @@
 package io.fencegate.verification.pods;
 
 import io.fencegate.client.ClientConfig;
-import io.fencegate.journal.JournalHash;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
@@ -15,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 
@@ -93,22 +91,14 @@ final class Load implements AutoCloseable {
         });
     }
 
-    /** Stops the clients, once they have met every case that the checks require. */
-    void finish() {
-        workload.finish();
+    ClusterWorkload workload() {
+        return workload;
     }
 
-    /**
-     * Checks the history and the journals of the stopped members, adds the counts to a summary, and returns the violations.
-     *
-     * @param destroyed the digests of the journals that steps have deleted
-     */
-    List<String> check(
-            final SortedMap<String, Path> journals,
-            final Map<String, JournalHash> destroyed,
-            final ResultLine summary) {
+    /** Checks the history and the stopped members' journals, adds the counts to a summary, and returns the violations. */
+    List<String> check(final SortedMap<String, Path> journals, final ResultLine summary) {
         final History history = workload.history(journals.get(journals.firstKey()));
-        final List<String> violations = workload.check(history, journals, destroyed, summary);
+        final List<String> violations = workload.check(history, journals, summary);
         summary.with("tlsLogins", tunnel.logins());
         return violations;
     }

@@ -2,6 +2,7 @@ package io.fencegate.verification.harness.workload;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
+import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,6 +45,7 @@ public final class ClusterWorkload {
     private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final Map<Long, Long> statesByToken = new ConcurrentHashMap<>();
     private final Map<Case, Long> marked = new EnumMap<>(Case.class);
+    private final Map<String, JournalHash> destroyed = new LinkedHashMap<>();
     private final Trims ledgerTrims = new Trims();
     private final Clients clients = new Clients();
     private final RemoteHistory history = new RemoteHistory(clients.recorder());
@@ -93,6 +96,11 @@ public final class ClusterWorkload {
         supervisor.awaitEach("the workload", this::stalled);
     }
 
+    /** Notes a journal that a fault is about to destroy. It must turn out to be a prefix of the final one. */
+    public void beforeDestroying(final String name, final Path journal) {
+        destroyed.put(name, LogicalHash.of(journal, 1, Long.MAX_VALUE));
+    }
+
     /** Stops the clients, once they have met every case that the checks require. */
     public void finish() {
         supervisor.awaitEach("the workload", () -> coverage.missing(REQUIRED));
@@ -110,13 +118,8 @@ public final class ClusterWorkload {
      *
      * @param calls the {@link #history(Path)} with the first journal
      * @param journals those of the stopped members, by name
-     * @param destroyed the digests of the journals that faults have destroyed
      */
-    public List<String> check(
-            final History calls,
-            final SortedMap<String, Path> journals,
-            final Map<String, JournalHash> destroyed,
-            final ResultLine summary) {
+    public List<String> check(final History calls, final SortedMap<String, Path> journals, final ResultLine summary) {
         final Path journal = journals.get(journals.firstKey());
         final FinalCheck check = new FinalCheck(summary);
         // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves it out.
