@@ -1,6 +1,6 @@
 package io.fencegate.verification.floods;
 
-import java.util.Locale;
+import io.fencegate.verification.harness.Faults;
 
 /** What a hostile client can pour at a gateway without end. */
 enum Flood {
@@ -42,6 +42,6 @@ enum Flood {
 
     /** Its name on the command line. @return in lower case */
     String title() {
-        return name().toLowerCase(Locale.ROOT);
+        return Faults.nameOf(this);
     }
 }

@@ -1,11 +1,10 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.host.Clock;
+import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Kills, restarts, pauses and clock steps. */
 final class ProcessFaults {
@@ -30,13 +29,7 @@ final class ProcessFaults {
 
     static void killAll(final Injection fault) {
         final List<Member> servers = fault.cluster().members();
-        // One signal for all, so that no member sees another one fail.
-        Shell.run(Stream.concat(
-                        Stream.of("kill", "-KILL"),
-                        servers.stream()
-                                .map(server -> Long.toString(server.process().pid())))
-                .toArray(String[]::new));
-        servers.forEach(Member::kill);
+        SupervisedServer.killTogether(servers);
         servers.forEach(Member::start);
     }
 

@@ -7,6 +7,7 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
+import io.fencegate.verification.harness.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -133,6 +134,14 @@ public class SupervisedServer {
         isRestartDue = false;
         isWanted = false;
         process.kill();
+    }
+
+    /** Sends SIGKILL with one command, so that no server sees another one fail, and waits for the exits. */
+    public static void killTogether(final List<? extends SupervisedServer> servers) {
+        final Stream<String> pids =
+                servers.stream().map(server -> Long.toString(server.process().pid()));
+        Shell.run(Stream.concat(Stream.of("kill", "-KILL"), pids).toArray(String[]::new));
+        servers.forEach(SupervisedServer::kill);
     }
 
     /** Sends SIGSTOP, and waits until every thread has stopped. */

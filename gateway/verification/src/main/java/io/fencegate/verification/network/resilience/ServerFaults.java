@@ -1,7 +1,6 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.app.process.ChildProcess;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.host.DirectorySnapshot;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,10 +97,8 @@ final class ServerFaults {
         scenario.prepare(scenario.timeouts().leaseMs());
         final Path journal = scenario.deployment().journal();
         final Path older = journal.resolveSibling("journal-older");
-        final ChildProcess gateway = scenario.deployment().gateway().process();
-        gateway.suspend();
-        Shell.run("cp", "-r", journal.toString(), older.toString());
-        gateway.resume();
+        SupervisedServer.whilePaused(
+                List.of(scenario.deployment().gateway()), () -> DirectorySnapshot.copy(journal, older));
         scenario.awaitWrites(scenario.a(), System.nanoTime());
         replaceJournal(scenario, "journal-newer", older);
     }
