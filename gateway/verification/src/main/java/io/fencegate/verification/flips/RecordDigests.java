@@ -1,16 +1,14 @@
 package io.fencegate.verification.flips;
 
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.history.Journals;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /** A hash of each record that a reader returns, up to the journal's end or its first damage. One thread. */
 final class RecordDigests {
-    private static final int POLL_LIMIT = 1_024;
-
     private final LongArrayList records = new LongArrayList();
     private final long generationEnd;
 
@@ -21,11 +19,8 @@ final class RecordDigests {
     /** Reads a journal's records of the generations below {@code generationEnd}. */
     static RecordDigests of(final Path journal, final long generationEnd) {
         final RecordDigests digests = new RecordDigests(generationEnd);
-        try (JournalReader reader = JournalReader.open(journal)) {
-            int polled;
-            do {
-                polled = reader.poll(digests::onRecord, POLL_LIMIT);
-            } while (polled > 0);
+        try {
+            Journals.read(journal, digests::onRecord);
         } catch (final JournalCorruptException damage) {
             // What was read before it counts.
             return digests;

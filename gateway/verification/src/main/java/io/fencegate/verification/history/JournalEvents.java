@@ -1,9 +1,7 @@
 package io.fencegate.verification.history;
 
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,8 +13,6 @@ import java.util.function.Predicate;
  * <p>One thread.
  */
 public final class JournalEvents {
-    private static final int POLL_LIMIT = 1024;
-
     private final Map<Integer, String> names = new HashMap<>();
     private final History history;
     private final String gateway;
@@ -48,12 +44,7 @@ public final class JournalEvents {
             final Predicate<String> wanted) {
         final JournalEvents events = new JournalEvents(history, gateway, atNs, wanted);
         history.add(events.at(EventKind.JOURNAL_READ));
-        try (JournalReader reader = JournalReader.open(journal)) {
-            int read;
-            do {
-                read = reader.poll(events::onRecord, POLL_LIMIT);
-            } while (read > 0);
-        }
+        Journals.read(journal, events::onRecord);
     }
 
     /** Returns a handler that adds the events of all resources. The caller adds {@link EventKind#JOURNAL_READ}. */
@@ -63,9 +54,7 @@ public final class JournalEvents {
 
     private void onRecord(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-            final byte[] name = new byte[record.bytes().capacity()];
-            record.bytes().getBytes(0, name);
-            names.put(record.handle(), new String(name, StandardCharsets.UTF_8));
+            names.put(record.handle(), Journals.nameOf(record));
             add(record, at(EventKind.JOURNALED_FENCE).clientId(record.clientId()));
         } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
             add(

@@ -1,10 +1,10 @@
 package io.fencegate.verification.harness.load;
 
 import io.fencegate.core.grant.Token;
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.history.Journals;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,8 +16,6 @@ import java.util.Set;
  * position and with the bytes sent, and no refused write is stored. Not thread-safe.
  */
 public final class JournalComparison {
-    private static final int POLL_LIMIT = 4_096;
-
     private final Map<Long, Integer> indexByToken = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
     private final Map<String, Long> fences = new HashMap<>();
@@ -25,7 +23,6 @@ public final class JournalComparison {
     private final boolean writesSurvive;
     private final Set<String> shared;
     private final long[] sequences;
-    private long records;
     private long floor;
     private long lost;
     private long repeated;
@@ -67,13 +64,7 @@ public final class JournalComparison {
         if (!report.isIntact()) {
             violation("an audit finds a violation: " + report.violation().getMessage());
         }
-        try (JournalReader reader = JournalReader.open(journal)) {
-            int polled;
-            do {
-                polled = reader.poll(this::onRecord, POLL_LIMIT);
-                records += polled;
-            } while (polled > 0);
-        }
+        final long records = Journals.read(journal, this::onRecord);
         long acknowledged = 0;
         long inDoubt = 0;
         for (int i = 0; i < sequences.length; i++) {
@@ -98,8 +89,7 @@ public final class JournalComparison {
     }
 
     private void onFence(final RecordView record) {
-        final String name =
-                record.bytes().getStringWithoutLengthUtf8(0, record.bytes().capacity());
+        final String name = Journals.nameOf(record);
         names.put(record.handle(), name);
         fences.merge(name, record.token(), Math::max);
     }

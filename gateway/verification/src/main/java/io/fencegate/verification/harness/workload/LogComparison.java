@@ -1,9 +1,9 @@
 package io.fencegate.verification.harness.workload;
 
 import io.fencegate.core.grant.Token;
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.history.Journals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class LogComparison {
     /**
      * Starts before the journal's first record.
      *
-     * @param tokensOfLedgers those whose records {@code JournalComparison} checks
+     * @param trackedTokens those whose records {@code JournalComparison} checks
      */
     LogComparison(final Set<RemoteHistory.Write> sent, final Set<Long> trackedTokens) {
         this.sent = sent;
@@ -39,22 +39,13 @@ final class LogComparison {
     }
 
     void read(final Path journal) {
-        try (JournalReader reader = JournalReader.open(journal)) {
-            int polled;
-            do {
-                polled = reader.poll(this::onRecord, 4_096);
-            } while (polled > 0);
-        }
+        Journals.read(journal, this::onRecord);
     }
 
     private void onRecord(final RecordView record) {
         final String name = names.get(record.handle());
         switch (record.kind()) {
-            case FENCE_RAISED ->
-                names.put(
-                        record.handle(),
-                        record.bytes()
-                                .getStringWithoutLengthUtf8(0, record.bytes().capacity()));
+            case FENCE_RAISED -> names.put(record.handle(), Journals.nameOf(record));
             case FENCE_RECLAIMED -> reclaims++;
             case RESOURCE_TRIMMED -> onTrim(name, record.token(), record.offsetTrimmed());
             case WRITE_ACCEPTED ->
