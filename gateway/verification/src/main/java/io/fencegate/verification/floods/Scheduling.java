@@ -2,12 +2,12 @@ package io.fencegate.verification.floods;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.verification.harness.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -65,24 +65,13 @@ final class Scheduling {
     }
 
     private static void chrt(final String policy, final String priority, final long pid, final String thread) {
-        final List<String> command = List.of("chrt", policy, "--pid", priority, threadId(pid, thread));
-        String reason;
-        try {
-            final Process chrt =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            reason = new String(chrt.getInputStream().readAllBytes()).strip();
-            if (chrt.waitFor() == 0) {
-                return;
-            }
-        } catch (final IOException missing) {
-            reason = missing.getMessage();
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            reason = "interrupted";
+        final String[] command = {"chrt", policy, "--pid", priority, threadId(pid, thread)};
+        final String reason = Shell.failure(command);
+        if (reason != null) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no thread was given a core before others: command=" + String.join(" ", command) + " reason="
+                            + reason + "; be root on Linux, with util-linux, or leave out --cores");
         }
-        throw new CommandException(
-                ExitCode.USAGE,
-                "no thread was given a core before others: command=" + String.join(" ", command) + " reason=" + reason
-                        + "; be root on Linux, with util-linux, or leave out --cores");
     }
 }

@@ -90,7 +90,7 @@ public final class MountNamespace {
             final List<String> jvmFlags) {
         final List<String> command = new ArrayList<>(UNSHARE);
         command.addAll(unshareOptions);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Shell.JAVA);
         command.addAll(ChildProcess.flags());
         command.addAll(jvmFlags);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), NamespaceMain.class.getName()));
@@ -140,17 +140,11 @@ public final class MountNamespace {
     public static Path rescue(final Path directory) {
         try {
             final Path copy = Files.createTempDirectory("fencegate-broken-");
-            final int code = new ProcessBuilder("cp", "-r", "--sparse=always", directory.toString(), copy.toString())
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-            return code == 0 ? copy.resolve(directory.getFileName()) : directory;
+            final boolean isCopied = Shell.tryRun("cp", "-r", "--sparse=always", directory.toString(), copy.toString());
+            return isCopied ? copy.resolve(directory.getFileName()) : directory;
         } catch (final IOException failed) {
             throw new CommandException(
                     ExitCode.IMPOSSIBLE, "cannot copy: dir=" + directory + " " + failed.getMessage());
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return directory;
         }
     }
 }

@@ -4,9 +4,14 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 
 /** Runs the operating system's tools, such as {@code mount}. Thread-safe. */
 public final class Shell {
+    /** The program that runs this JVM. */
+    public static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private record Result(boolean isSuccess, String output) {}
 
     private Shell() {}

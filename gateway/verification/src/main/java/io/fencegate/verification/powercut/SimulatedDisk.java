@@ -55,7 +55,7 @@ final class SimulatedDisk implements AutoCloseable {
                 "exec 0<>/dev/fuse && mount -i -t fuse -o fd=0,rootmode=40000,user_id=0,group_id=0 disk \"$0\" && exec"
                         + " \"$@\"",
                 server.toString(),
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Shell.JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",

@@ -27,8 +27,6 @@ import org.agrona.IoUtil;
  */
 public final class ClassData {
     private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(3);
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private final Path home;
     private final Path lib;
@@ -83,7 +81,7 @@ public final class ClassData {
 
     /** What a JVM compares before it uses an archive. */
     private String key() {
-        return Stream.concat(Stream.of(new File(JAVA)), jars().stream())
+        return Stream.concat(Stream.of(new File(Shell.JAVA)), jars().stream())
                 .map(file -> file + " " + file.length() + " " + file.lastModified())
                 .collect(Collectors.joining("\n"));
     }
@@ -133,7 +131,7 @@ public final class ClassData {
 
     private List<String> java(final String... flags) {
         final List<String> command = new ArrayList<>(List.of(
-                JAVA,
+                Shell.JAVA,
                 "@" + home.resolve("tuning/jvm/required.args"),
                 "@" + home.resolve("tuning/jvm/command.args"),
                 "-Dfencegate.home=" + home));
