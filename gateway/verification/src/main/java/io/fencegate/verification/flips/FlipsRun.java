@@ -27,7 +27,6 @@ import java.util.concurrent.TimeoutException;
  * <p>One thread; the journals are opened by another one, because one that hangs could not be left.
  */
 final class FlipsRun {
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final long PATIENCE_S = 30;
 
     private final Map<Damage.Kind, Map<DamageChecker.Outcome, Integer>> outcomes = new EnumMap<>(Damage.Kind.class);
@@ -52,7 +51,7 @@ final class FlipsRun {
             return thread;
         });
         try (JournalDirectories directories =
-                JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
+                JournalDirectories.open(JournalDirectories.memory(), "fencegate-flips-")) {
             System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
             final Path directory = Files.createDirectories(directories.next());
             final SampleJournal sample = new SampleJournal();

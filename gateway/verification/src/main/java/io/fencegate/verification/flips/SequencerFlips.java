@@ -16,7 +16,6 @@ import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.ResultLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ import java.util.stream.Stream;
  * <p>One thread.
  */
 final class SequencerFlips {
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final Duration TTL = Duration.ofHours(1);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int SNAPSHOT_LENGTH = 64 * 1024;
@@ -52,7 +50,7 @@ final class SequencerFlips {
     static SequencerFlips of(final int places, final long seed) {
         final SequencerFlips run = new SequencerFlips();
         try (JournalDirectories directories =
-                JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
+                JournalDirectories.open(JournalDirectories.memory(), "fencegate-flips-")) {
             final List<Folder> images = run.record(config(directories.next()));
             for (final Folder image : images) {
                 run.startAndCompare(image, config(directories.next()));

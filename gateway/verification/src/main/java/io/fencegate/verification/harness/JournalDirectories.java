@@ -32,6 +32,12 @@ public final class JournalDirectories implements AutoCloseable {
         }
     }
 
+    /** Returns the parent for directories in shared memory, or else the system's temporary directory. */
+    public static Path memory() {
+        final Path shared = Path.of("/dev/shm");
+        return Files.isWritable(shared) ? shared : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
     /** Deletes the last journal, and returns the path for the next one, which does not exist yet. */
     public Path next() {
         IoUtil.delete(journal().toFile(), true);

@@ -8,6 +8,7 @@ import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.driver.SharedMemory;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import io.fencegate.verification.harness.server.ServerCluster;
@@ -39,7 +40,6 @@ import java.util.stream.IntStream;
 final class LoopbackDeployment {
     private static final int NODES = 3;
     private static final String HOST = "localhost";
-    private static final Path MEMORY = Path.of("/dev/shm");
     private static final long COMMAND_TIMEOUT_MS = 10_000;
 
     private final Supervisor supervisor;
@@ -181,9 +181,8 @@ final class LoopbackDeployment {
     }
 
     private static Path createMemoryDirectory() {
-        final Path parent = Files.isWritable(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            return Files.createTempDirectory(parent, "fencegate-chaos-");
+            return Files.createTempDirectory(JournalDirectories.memory(), "fencegate-chaos-");
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
