@@ -93,10 +93,9 @@ public final class MountNamespace {
         command.add(Shell.JAVA);
         command.addAll(ChildProcess.flags());
         command.addAll(jvmFlags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), NamespaceMain.class.getName()));
-        command.add(spec.userObject().getClass().getName());
-        final List<String> args = spec.commandLine().getParseResult().originalArgs();
-        command.addAll(args.subList(args.indexOf(spec.name()) + 1, args.size()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.add(spec.root().userObject().getClass().getName());
+        command.addAll(spec.root().commandLine().getParseResult().originalArgs());
         command.add("--inside");
         try {
             final Process process = new ProcessBuilder(command).start();
