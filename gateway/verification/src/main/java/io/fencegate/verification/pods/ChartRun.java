@@ -1,6 +1,5 @@
 package io.fencegate.verification.pods;
 
-import io.fencegate.app.process.ChildProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.assembly.output.CommandException;
@@ -9,7 +8,7 @@ import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.SupervisedServer;
@@ -40,9 +39,9 @@ final class ChartRun {
     private static final String DATA = "data";
     private static final String ALLOW = "fencegate sequencer access allow " + Load.PRINCIPAL + " '' acquire watch";
 
-    private final Supervisor supervisor = new Supervisor();
+    private final Supervisor supervisor;
     private final Lab lab;
-    private final Path root;
+    private final PackagedDeployment deployment;
     private final ResultLine summary;
     private final Cluster cluster;
     private Workload sequencer;
@@ -66,12 +65,13 @@ final class ChartRun {
     /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
     ChartRun(final Lab lab, final Path root, final ResultLine summary) {
         this.lab = lab;
-        this.root = root;
         this.summary = summary;
         cluster = new Cluster(lab.image(), lab.network(), root, exit -> {
             restarts++;
             lab.terminal().printNotice("restart: " + exit);
         });
+        deployment = new PackagedDeployment(new Installation(lab.image().rootfs(), root), root, false);
+        supervisor = deployment.supervisor();
         supervisor.whileWaiting(cluster::sync);
     }
 
@@ -138,36 +138,14 @@ final class ChartRun {
         cluster.apply(manifests);
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
-        final SupervisedServer driver = supervisor.add(clientsDriver());
+        final SupervisedServer driver =
+                deployment.server("driver", "driver", "--dir", deployment.root().resolve("driver"));
         supervisor.start(List.of(driver));
         awaitRollout();
-        exec(sequencer.pod(0), "sh", "-c", grantRights);
+        final List<String> exec = sequencer.pod(0).exec("sh", "-c", grantRights);
+        deployment.finish(deployment.startProgram("exec", grantRights, exec)).requireSuccess();
         load = new Load(cluster, supervisor, lab.chart(), driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
-    }
-
-    /** It has a session of its own. In that of the clients, it would starve on a busy machine. */
-    private SupervisedServer clientsDriver() {
-        final Path opt = lab.image().rootfs().resolve("opt");
-        final List<String> command = List.of(
-                "setsid",
-                "env",
-                "JAVA_HOME=" + opt.resolve("java"),
-                "FENCEGATE_CACHE=",
-                "FENCEGATE_JVM_ARGS=" + Installation.QUICK_FLAGS,
-                opt.resolve("fencegate/bin/fencegate").toString(),
-                "driver",
-                "--dir=" + root.resolve("driver"));
-        return new SupervisedServer("driver", root.resolve("log"), command, List.of());
-    }
-
-    private void exec(final Pod pod, final String... program) {
-        final ChildProcess process = ChildProcess.startCommand("exec", root.resolve("log"), pod.exec(program));
-        supervisor.await(List.of(program) + " to end", () -> !process.isAlive());
-        if (process.exitCode() != 0) {
-            throw Checks.violation(List.of(program) + " exited with " + process.exitCode() + ": "
-                    + Shell.output("cat", root.resolve("log/exec.log").toString()));
-        }
     }
 
     /** The others must serve without it. */

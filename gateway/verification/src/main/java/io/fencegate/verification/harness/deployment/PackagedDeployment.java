@@ -104,13 +104,14 @@ public final class PackagedDeployment extends TestDeployment {
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
-        final String name = "command" + commands.incrementAndGet() + "-"
-                + expand(args).findFirst().orElseThrow();
-        final List<String> command = launcher(args);
+        return startProgram(expand(args).findFirst().orElseThrow(), "fencegate " + List.of(args), launcher(args));
+    }
+
+    /** Starts any command line. The kind ends the name of its log, and failures have the description. */
+    public Invocation startProgram(final String kind, final String description, final List<String> command) {
+        final String name = "command" + commands.incrementAndGet() + "-" + kind;
         return new Invocation(
-                "fencegate " + Stream.of(args).map(Object::toString).toList(),
-                ChildProcess.startCommand(name, logs(), command),
-                logs().resolve(name + ".log"));
+                description, ChildProcess.startCommand(name, logs(), command), logs().resolve(name + ".log"));
     }
 
     /** Runs a command that must succeed, and returns its standard output. */

@@ -18,6 +18,8 @@ public final class Installation {
     public static final String QUICK_FLAGS = "-XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=2m";
 
     private final Path home;
+    private final Path javaHome;
+    private final Path temporary;
     private final String cache;
     private final String jvmFlags;
 
@@ -34,6 +36,8 @@ public final class Installation {
     /** Installs launcher, jars and profiles of a built checkout in a new directory. The loopback interface must be up. */
     public Installation(final Path home, final Path checkout, final Kind kind) {
         this.home = home;
+        javaHome = Path.of(System.getProperty("java.home"));
+        temporary = home.resolve("tmp");
         copy(checkout, home);
         final String jars =
                 checkout.toAbsolutePath().resolve("gateway/app/target/lib").toString();
@@ -56,6 +60,15 @@ public final class Installation {
         }
     }
 
+    /** Uses the product and the Java runtime of an unpacked image, tuned for start-up, and a temporary directory. */
+    public Installation(final Path rootfs, final Path temporary) {
+        home = rootfs.resolve("opt/fencegate");
+        javaHome = rootfs.resolve("opt/java");
+        this.temporary = temporary;
+        cache = "";
+        jvmFlags = QUICK_FLAGS;
+    }
+
     private static void copy(final Path checkout, final Path home) {
         Shell.run(
                 "install",
@@ -75,11 +88,10 @@ public final class Installation {
 
     /** Returns the command line that runs the launcher with further environment variables. */
     public List<String> command(final List<String> environment, final List<String> args) {
-        final Path temporary = home.resolve("tmp");
         final List<String> command = new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + temporary,
-                "JAVA_HOME=" + System.getProperty("java.home"),
+                "JAVA_HOME=" + javaHome,
                 "FENCEGATE_CACHE=" + cache,
                 "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + jvmFlags + " "
                         + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "")));
