@@ -22,14 +22,14 @@ final class DiskFaults {
         final Member member = fault.target();
         member.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
         // The member frees space when it truncates a finished segment, so the disk is filled repeatedly.
-        fault.monitor().await(member + " to stop with a full disk", () -> {
+        fault.supervisor().await(member + " to stop with a full disk", () -> {
             member.disk().fill();
             return !member.isAlive();
         });
-        fault.monitor().awaitService();
+        fault.workload().awaitService();
         member.disk().free();
         final long position = fault.cluster().commitPosition();
-        fault.monitor()
+        fault.supervisor()
                 .await(
                         member + " to catch up or exit",
                         () -> member.isDown() || fault.cluster().isHealthy(position));
@@ -58,7 +58,7 @@ final class DiskFaults {
         member.start();
         if (fault.service() == Service.SEQUENCER) {
             member.tolerate(ExitCode.VIOLATION);
-            fault.monitor().await(member + " to join or exit", () -> member.isDown() || member.isReady());
+            fault.supervisor().await(member + " to join or exit", () -> member.isDown() || member.isReady());
             member.tolerate();
             if (member.isDown()) {
                 member.disk().wipe();
@@ -70,16 +70,16 @@ final class DiskFaults {
     static void purge(final Injection fault) {
         final ServerCluster<Member> cluster = fault.cluster();
         fault.target().kill();
-        fault.monitor().awaitService();
+        fault.workload().awaitService();
         final long position = fault.cluster().commitPosition();
         final List<Integer> others = fault.hostsExcept(List.of(fault.target().id()));
-        fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
-        fault.monitor()
+        fault.workload().clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
+        fault.supervisor()
                 .await(
                         "the log to be purged beyond position " + position,
                         () -> others.stream()
                                 .allMatch(host -> cluster.status(host).logStart() > position));
-        fault.clients().bulk(null);
+        fault.workload().clients().bulk(null);
         fault.target().start();
     }
 

@@ -1,9 +1,10 @@
 package io.fencegate.verification.network;
 
-import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.server.ServerCluster;
+import io.fencegate.verification.harness.server.Supervisor;
+import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +15,7 @@ import java.util.Random;
  * What one fault works with.
  *
  * @param deployment the clusters, which are healthy when the fault begins
- * @param clients the load
- * @param monitor waits and checks
+ * @param workload the clients
  * @param random the source of the fault's choices
  * @param service the cluster that the fault aims at
  * @param target the member that it aims at
@@ -23,8 +23,7 @@ import java.util.Random;
  */
 record Injection(
         NetworkDeployment deployment,
-        Clients clients,
-        Monitor monitor,
+        ClusterWorkload workload,
         Random random,
         Service service,
         Member target,
@@ -32,6 +31,10 @@ record Injection(
     /** Returns the cluster that the fault aims at. */
     ServerCluster<Member> cluster() {
         return deployment.cluster(service);
+    }
+
+    Supervisor supervisor() {
+        return deployment.supervisor();
     }
 
     /** Returns the target's host, with random others up to the largest minority. */
@@ -50,7 +53,7 @@ record Injection(
 
     /** Lets the fault last for a random 1 to 4 s, which is sometimes shorter and sometimes longer than an election timeout. */
     void hold() {
-        monitor.sleep(durationMs());
+        supervisor().sleep(durationMs());
     }
 
     long durationMs() {
@@ -60,6 +63,6 @@ record Injection(
     /** Like {@link #hold}, and then checks that clients are served although the fault persists. */
     void holdAndExpectService() {
         hold();
-        monitor.awaitService();
+        workload.awaitService();
     }
 }

@@ -155,6 +155,18 @@ final class NetworkDeployment {
                 .withGateway(gateway.gatewayChannels());
     }
 
+    /** Waits until every member has joined and committed what any has now. */
+    void awaitCaughtUp() {
+        final Map<Service, Long> positions = new EnumMap<>(Service.class);
+        for (final Service service : Service.values()) {
+            positions.put(service, cluster(service).commitPosition());
+        }
+        deployment.await(
+                "every member to join and catch up",
+                () -> positions.keySet().stream()
+                        .allMatch(service -> cluster(service).isHealthy(positions.get(service))));
+    }
+
     /** Prints each member's state, and saves its threads beside its log. */
     void diagnose(final Terminal terminal) {
         for (final ServerCluster<Member> cluster : clusters.values()) {

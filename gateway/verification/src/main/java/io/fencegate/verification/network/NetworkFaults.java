@@ -19,7 +19,7 @@ final class NetworkFaults {
         final List<Integer> majority = fault.hostsExcept(minority);
         minority.add(Network.CLIENTS);
         network(fault).partition(minority, majority);
-        fault.monitor().expectNoService(fault.durationMs());
+        fault.workload().expectNoService(fault.durationMs());
         network(fault).heal();
     }
 
@@ -28,7 +28,7 @@ final class NetworkFaults {
         final List<Integer> rest = fault.hostsExcept(minority);
         network(fault).partition(minority, rest);
         network(fault).partition(rest.subList(0, 1), rest.subList(1, rest.size()));
-        fault.monitor().expectNoService(fault.durationMs());
+        fault.workload().expectNoService(fault.durationMs());
         network(fault).heal();
     }
 

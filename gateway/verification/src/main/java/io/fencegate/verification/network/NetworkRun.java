@@ -32,7 +32,6 @@ final class NetworkRun {
     private final NetworkDeployment deployment;
     private final ClusterWorkload workload;
     private final Clients clients;
-    private final Monitor monitor;
     private int completed;
 
     NetworkRun(final Terminal terminal, final NetworkDeployment deployment) {
@@ -40,7 +39,6 @@ final class NetworkRun {
         this.deployment = deployment;
         workload = new ClusterWorkload(deployment.supervisor());
         clients = workload.clients();
-        monitor = new Monitor(deployment, clients);
     }
 
     /**
@@ -83,15 +81,19 @@ final class NetworkRun {
         deployment.members().forEach(Member::start);
         deployment.proxy().start();
         deployment.driver().start();
-        monitor.awaitCaughtUp();
-        monitor.await(
-                "the proxy and the driver to be ready",
-                () -> deployment.proxy().isReady() && deployment.driver().isReady());
+        deployment.awaitCaughtUp();
+        deployment
+                .supervisor()
+                .await(
+                        "the proxy and the driver to be ready",
+                        () -> deployment.proxy().isReady()
+                                && deployment.driver().isReady());
         final ClientConfig config = deployment.clientConfig();
         clients.start(config);
-        monitor.awaitService();
+        workload.awaitService();
         workload.startLogClients(config, NetworkDeployment.PROXY_PORT, random);
-        monitor.awaitHealthy();
+        workload.awaitService();
+        deployment.awaitCaughtUp();
         terminal.printNotice("started: tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
 
@@ -107,9 +109,10 @@ final class NetworkRun {
         }
         final Map<Operation, Long> failover = new EnumMap<>(Operation.class);
         clients.recorder().fault(fault.toString());
-        fault.kind().inject(new Injection(deployment, clients, monitor, random, fault.service(), target, failover));
+        fault.kind().inject(new Injection(deployment, workload, random, fault.service(), target, failover));
         final long removedNs = System.nanoTime();
-        monitor.awaitHealthy();
+        workload.awaitService();
+        deployment.awaitCaughtUp();
         // Progress counts from the end of the previous fault, so this rarely waits, and the next check covers this one.
         workload.awaitProgress();
         workload.mark();
@@ -133,8 +136,8 @@ final class NetworkRun {
     private void stopGateways() {
         deployment.proxy().stop();
         deployment.driver().kill();
-        monitor.sleep(1_000);
-        monitor.awaitCaughtUp();
+        deployment.supervisor().sleep(1_000);
+        deployment.awaitCaughtUp();
         final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();
         deployment.members(Service.GATEWAY).stream()
                 .sorted(Comparator.comparing(member -> member.id() == leader))

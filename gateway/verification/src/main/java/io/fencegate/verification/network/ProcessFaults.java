@@ -21,7 +21,7 @@ final class ProcessFaults {
         fault.target().kill();
         // Only calls made after the exit prove a failover, but the time counts from the signal.
         final long exitNs = System.nanoTime() - fromNs;
-        fault.monitor()
+        fault.workload()
                 .awaitService()
                 .forEach((operation, delayNs) -> fault.failover().put(operation, exitNs + delayNs));
         fault.target().start();
@@ -37,7 +37,8 @@ final class ProcessFaults {
         for (final Member member : fault.cluster().members()) {
             member.stop();
             member.start();
-            fault.monitor().awaitHealthy();
+            fault.workload().awaitService();
+            fault.deployment().awaitCaughtUp();
         }
     }
 
@@ -50,8 +51,8 @@ final class ProcessFaults {
     static void longPause(final Injection fault) {
         final long fromNs = System.nanoTime();
         fault.target().pause();
-        fault.monitor().awaitService();
-        fault.monitor().sleep(LONG_PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+        fault.workload().awaitService();
+        fault.supervisor().sleep(LONG_PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
         fault.target().resume();
         // Until it has run for a moment, its counters still show the state from before the pause.
         fault.hold();
@@ -61,8 +62,8 @@ final class ProcessFaults {
         final Clock clock = fault.deployment().clock(fault.target().id());
         for (final long offset : new long[] {CLOCK_STEPS_S[fault.random().nextInt(CLOCK_STEPS_S.length)], 0}) {
             clock.offset(offset);
-            fault.monitor().sleep(CLOCK_SETTLE_MS);
-            fault.monitor().awaitService();
+            fault.supervisor().sleep(CLOCK_SETTLE_MS);
+            fault.workload().awaitService();
         }
     }
 }

@@ -4,7 +4,6 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
-import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
@@ -83,7 +82,7 @@ final class Load implements AutoCloseable {
         // The round in progress may have begun earlier.
         final long rounds = leases.rounds() + 2;
         supervisor.awaitEach("the clients", () -> {
-            final List<Object> missing = new ArrayList<>(List.of(Operation.LEASE, Operation.WRITE, Operation.READ));
+            final List<Object> missing = new ArrayList<>(ClusterWorkload.SERVICE);
             missing.removeAll(clients.progress().delaysNs().keySet());
             missing.addAll(usesProxy ? workload.stalled() : List.of());
             missing.addAll(leases.rounds() < rounds ? List.of("renewal of all leases") : List.of());

@@ -3,10 +3,12 @@ package io.fencegate.verification.harness.workload;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.LogicalHash;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.Coverage;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.harness.client.HistoryRecorder;
+import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.load.WriteTracker;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.history.History;
@@ -21,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +34,9 @@ import java.util.stream.Stream;
 public final class ClusterWorkload {
     /** The gateway's {@code fences.capacity}, at which short-lived names cause reclaims within seconds. */
     public static final int FENCES = 24;
+    /** The operations whose success shows that both clusters serve. */
+    public static final List<Operation> SERVICE = List.of(Operation.LEASE, Operation.WRITE, Operation.READ);
+
     /** The resource of the remote holders. */
     private static final String SHARED = "shared";
     /** The resources that have holders without a {@code WriteTracker}. */
@@ -41,6 +47,7 @@ public final class ClusterWorkload {
 
     private static final List<Case> PROGRESS = List.of(Case.APPEND, Case.LEDGER_BATCH, Case.DELETION);
     private static final long REST_MS = 20;
+    private static final long SERVICE_LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Coverage<Case> coverage = new Coverage<>(Case.class);
     private final Map<Long, Long> statesByToken = new ConcurrentHashMap<>();
@@ -77,6 +84,28 @@ public final class ClusterWorkload {
             clients.start(name, config, client -> new LedgerHolder(name, client, this, own).run(clients::isRunning));
         }
         clients.start("names", config, client -> new ShortLivedNames(client, coverage).run(clients::isRunning));
+    }
+
+    /** Waits until a lease, a write and a read that are all requested from now on succeed, and returns how long each took. */
+    public Map<Operation, Long> awaitService() {
+        clients.progress().mark();
+        for (final Operation operation : SERVICE) {
+            supervisor.await(
+                    "a " + operation + " to be acknowledged",
+                    SERVICE_LIMIT_NS,
+                    () -> clients.progress().delaysNs().containsKey(operation));
+        }
+        return clients.progress().delaysNs();
+    }
+
+    /** Checks that no call made from now on succeeds for a while. */
+    public void expectNoService(final long durationMs) {
+        clients.progress().mark();
+        supervisor.sleep(durationMs);
+        final Set<Operation> acknowledged = clients.progress().delaysNs().keySet();
+        if (!acknowledged.isEmpty()) {
+            throw Checks.violation("acknowledged without a majority: " + acknowledged);
+        }
     }
 
     /** Ignores all progress until now. */
