@@ -3,7 +3,6 @@ package io.fencegate.verification.combined.client;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
-import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.verification.combined.model.LogModel;
 import io.fencegate.verification.harness.Checks;
 import java.util.List;
@@ -42,23 +41,12 @@ final class KeptTenure implements AutoCloseable {
 
     /** Tries a wrong offset, and then appends one record at the right one, and a batch. */
     void append(final long next) {
-        requireMismatch(next > 0 && random.nextBoolean() ? random.nextLong(next) : next + 1, next);
+        Checks.requireOffsetMismatch(
+                model.name(), next, random, wrong -> held.writeAtomicIfNext(wrong, batches.small()));
         final List<byte[]> one = batches.single();
         Batches.send(model, held.token(), one, () -> onReceipts(List.of(held.writeIfNext(next, one.get(0)))));
         final List<byte[]> many = batches.small();
         Batches.send(model, held.token(), many, () -> onReceipts(held.writeAtomic(many)));
-    }
-
-    private void requireMismatch(final long wrong, final long next) {
-        final String write = "a write to " + model.name() + " at offset " + wrong + " instead of " + next;
-        try {
-            held.writeAtomicIfNext(wrong, batches.small());
-            throw Checks.violation(write + " was accepted");
-        } catch (final OffsetMismatchException refused) {
-            if (refused.nextOffset() != next) {
-                throw Checks.violation(write + " was refused with another offset: " + refused.getMessage());
-            }
-        }
     }
 
     private long onReceipts(final List<Receipt> receipts) {

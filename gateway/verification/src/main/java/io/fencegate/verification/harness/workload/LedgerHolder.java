@@ -5,7 +5,6 @@ import io.fencegate.client.PolledLog;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.log.LogRecord;
 import io.fencegate.client.log.LogState;
@@ -87,7 +86,9 @@ final class LedgerHolder implements LogState {
             } finally {
                 log.stepDown();
             }
-            requireMismatch(writer);
+            Checks.requireOffsetMismatch(
+                    RESOURCE, writer.nextOffset(), random, wrong -> writer.writeIfNext(wrong, new byte[1]));
+            workload.coverage().add(Case.OFFSET_MISMATCH);
         } catch (final FencedException | InDoubtException | NotReachableException ended) {
             // A standby again. Any other exception fails the run.
         }
@@ -126,21 +127,6 @@ final class LedgerHolder implements LogState {
             throw refused;
         } finally {
             workload.history().onAppended(name, calledNs, lock, offset, batch, outcome, replied);
-        }
-    }
-
-    private void requireMismatch(final FencedWriter writer) {
-        final long next = writer.nextOffset();
-        final long wrong = random.nextBoolean() ? random.nextLong(next) : next + 1;
-        final String write = "a write at offset " + wrong + " instead of " + next;
-        try {
-            writer.writeIfNext(wrong, new byte[1]);
-            throw Checks.violation(write + " was accepted");
-        } catch (final OffsetMismatchException refused) {
-            if (refused.nextOffset() != next) {
-                throw Checks.violation(write + " was refused with: " + refused.getMessage());
-            }
-            workload.coverage().add(Case.OFFSET_MISMATCH);
         }
     }
 
