@@ -22,13 +22,13 @@ class LostGrantTest {
 
     @Test
     void noTokenOfALostGrantIsIssuedAgain() {
-        assertEquals(List.of(), BareCounter.off(new LostGrant(), directory.toString()));
+        assertEquals(List.of(), CounterTokenMutant.off(new LostGrant(), directory.toString()));
     }
 
     @Test
     @Tag("full")
     void oneWouldBeIfATokenWereABareCounter() {
-        final List<String> complaints = BareCounter.on(LostGrant.class, directory.toString());
+        final List<String> complaints = CounterTokenMutant.on(LostGrant.class, directory.toString());
 
         assertTrue(
                 complaints.stream().anyMatch(line -> line.contains("no token is issued twice")), complaints::toString);

@@ -6,7 +6,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.Gateway;
 import io.fencegate.verification.parts.Nodes;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,9 +33,9 @@ final class RealDeployment implements AutoCloseable {
 
     RealDeployment(final int size, final Path directory, final SealKey.Source keys) {
         nodes = new Nodes(size, directory.resolve("sequencer"), keys);
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
         gateway = Gateway.launch(
-                SmallParts.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), keys),
+                SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), keys),
                 (agent, cause) -> failures.add(cause));
     }
 

@@ -24,7 +24,7 @@ import io.fencegate.sequencer.FreePorts;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.admission.Endpoints;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,12 +59,12 @@ class GatewayAccessTest {
 
     @BeforeEach
     void start() {
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
         final int port = FreePorts.inARow("localhost", 2);
         final String requests = "localhost:" + port;
         final String answers = "localhost:" + (port + 1);
         udp = "aeron:udp?endpoint=" + requests + "|control=" + answers;
-        config = SmallParts.gateway(
+        config = SmallServers.gateway(
                         driver.aeronDirectoryName(),
                         new Endpoints(true, requests, answers),
                         directory.resolve("journal"),

@@ -16,7 +16,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.testsupport.Await;
 import io.fencegate.verification.parts.Nodes;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class IpcSequencerTest {
     @BeforeEach
     void start() {
         nodes = new Nodes(1, directory.resolve("sequencer"), KEYS);
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
     }
 
     @AfterEach

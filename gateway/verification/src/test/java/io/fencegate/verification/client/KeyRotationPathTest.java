@@ -27,7 +27,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.service.StopListener.StopReason;
 import io.fencegate.storage.Gateway;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +72,7 @@ class KeyRotationPathTest {
 
     @BeforeEach
     void start() {
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
         startSequencer();
         startGateway();
         client = connect(7);
@@ -171,7 +171,7 @@ class KeyRotationPathTest {
 
     private void startGateway() {
         gateway = Gateway.launch(
-                SmallParts.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), () -> live),
+                SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), () -> live),
                 (agent, cause) -> failures.add(agent + ": " + cause));
     }
 

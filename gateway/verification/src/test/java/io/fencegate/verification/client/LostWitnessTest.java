@@ -26,7 +26,7 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
 import io.fencegate.verification.parts.Nodes;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class LostWitnessTest {
         assumeTrue(FileSystemKind.below(directory).isMemory(), "the Aeron directory is not on a tmpfs");
         journal = new JournalDirectory(directory.resolve("journal"));
         nodes = new Nodes(1, directory.resolve("sequencer"), KEYS);
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
         launch(Floor.NONE);
         new LocalEndpoints(driver.aeronDirectoryName(), nodes.ingressEndpoints(), "aeron:ipc").write(directory);
         connection = FencegateConnection.connect(ConnectionString.LOCAL + "?timeout=60s&dir=" + directory);
@@ -123,7 +123,7 @@ class LostWitnessTest {
     }
 
     private void launch(final Floor floor) {
-        final GatewayConfig small = SmallParts.gateway(driver.aeronDirectoryName(), journal.root(), KEYS);
+        final GatewayConfig small = SmallServers.gateway(driver.aeronDirectoryName(), journal.root(), KEYS);
         final GatewayConfig config = new GatewayConfig(
                 small.aeronDirectory(),
                 small.endpoints(),

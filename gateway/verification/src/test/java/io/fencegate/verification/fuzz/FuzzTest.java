@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.client.fetch.FetchResponseFuzz;
-import io.fencegate.client.gateway.AnswerFuzz;
-import io.fencegate.client.gateway.LoginAnswerFuzz;
-import io.fencegate.client.replay.ReplayAnswerFuzz;
+import io.fencegate.client.gateway.LoginResponseFuzz;
+import io.fencegate.client.gateway.ResponseFuzz;
+import io.fencegate.client.replay.ReplayResponseFuzz;
 import io.fencegate.cluster.membership.MemberStatusFuzz;
 import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.line.BatchFuzz;
@@ -49,12 +49,12 @@ class FuzzTest {
             Map.entry(RequestFuzz.class, RequestFuzz::fuzzerTestOneInput),
             Map.entry(BatchFuzz.class, BatchFuzz::fuzzerTestOneInput),
             Map.entry(PackedListFuzz.class, PackedListFuzz::fuzzerTestOneInput),
-            Map.entry(AnswerFuzz.class, AnswerFuzz::fuzzerTestOneInput),
+            Map.entry(ResponseFuzz.class, ResponseFuzz::fuzzerTestOneInput),
             Map.entry(LoginFuzz.class, LoginFuzz::fuzzerTestOneInput),
-            Map.entry(LoginAnswerFuzz.class, LoginAnswerFuzz::fuzzerTestOneInput),
+            Map.entry(LoginResponseFuzz.class, LoginResponseFuzz::fuzzerTestOneInput),
             Map.entry(ScramFuzz.class, ScramFuzz::fuzzerTestOneInput),
             Map.entry(ReplayRequestFuzz.class, ReplayRequestFuzz::fuzzerTestOneInput),
-            Map.entry(ReplayAnswerFuzz.class, ReplayAnswerFuzz::fuzzerTestOneInput),
+            Map.entry(ReplayResponseFuzz.class, ReplayResponseFuzz::fuzzerTestOneInput),
             Map.entry(FetchRequestFuzz.class, FetchRequestFuzz::fuzzerTestOneInput),
             Map.entry(FetchResponseFuzz.class, FetchResponseFuzz::fuzzerTestOneInput),
             Map.entry(CommandFuzz.class, CommandFuzz::fuzzerTestOneInput),

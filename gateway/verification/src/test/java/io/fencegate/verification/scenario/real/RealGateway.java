@@ -8,7 +8,7 @@ import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.session.SessionLimits;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import io.fencegate.verification.scenario.JournalCollector;
 import io.fencegate.verification.scenario.JournalRecord;
 import io.fencegate.verification.scenario.script.Scenario;
@@ -71,7 +71,7 @@ final class RealGateway implements AutoCloseable {
         final long freeFloorBytes =
                 hasSpace ? 1 << 20 : 2 * directory.getParent().toFile().getUsableSpace();
         final GatewayConfig small =
-                SmallParts.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading);
+                SmallServers.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading);
         final GatewayConfig config = new GatewayConfig(
                 aeronDirectoryName,
                 endpoints,

@@ -15,10 +15,10 @@ import java.nio.file.Path;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 /** A media driver and a gateway as tests need them: with few threads and little memory. */
-public final class SmallParts {
+public final class SmallServers {
     private static final int TERM_LENGTH = 1 << 20;
 
-    private SmallParts() {}
+    private SmallServers() {}
 
     /** Starts a driver with buffers in this directory, which goes with it. */
     public static MediaDriver driver(final Path directory) {

@@ -4,8 +4,8 @@ import io.fencegate.verification.fuzz.Listener;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a gateway answers. */
-public final class AnswerFuzz {
-    private AnswerFuzz() {}
+public final class ResponseFuzz {
+    private ResponseFuzz() {}
 
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {

@@ -4,8 +4,8 @@ import io.fencegate.verification.fuzz.Listener;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a gateway says when it replays. */
-public final class ReplayAnswerFuzz {
-    private ReplayAnswerFuzz() {}
+public final class ReplayResponseFuzz {
+    private ReplayResponseFuzz() {}
 
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * term that a proof could raise, so the sequencer goes on below the fence.
  */
 @Tag("system")
-class AmnesiaTest {
+class SequencerDataLossTest {
     private static final Duration TTL = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofMillis(200);
 
@@ -49,13 +49,13 @@ class AmnesiaTest {
 
     @Test
     void aLeaseOfAWipedSequencerHealsByTheGatewaysProof() {
-        assertEquals(List.of(), BareCounter.off(new WipedSequencer(), directory.toString()));
+        assertEquals(List.of(), CounterTokenMutant.off(new WipedSequencer(), directory.toString()));
     }
 
     @Test
     @Tag("full")
     void itWouldNotHealIfATokenWereABareCounter() {
-        final List<String> complaints = BareCounter.on(WipedSequencer.class, directory.toString());
+        final List<String> complaints = CounterTokenMutant.on(WipedSequencer.class, directory.toString());
 
         assertTrue(
                 complaints.stream().anyMatch(line -> line.contains("the holder heals its lease")),

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("system")
 @Tag("jdk")
-class NoTelephoneTest {
+class NoAnalyticsTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final Pattern TELEPHONE = Pattern.compile("chronicle-analytics|chronicle\\.analytics");
 

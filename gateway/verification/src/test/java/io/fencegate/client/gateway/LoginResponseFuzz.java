@@ -13,10 +13,10 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What a gateway answers to a client that logs in. */
-public final class LoginAnswerFuzz {
+public final class LoginResponseFuzz {
     private static final Login ALICE = Login.of("alice", "a secret of alice");
 
-    private LoginAnswerFuzz() {}
+    private LoginResponseFuzz() {}
 
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A disk that tells of a real I/O error when it is to flush: nothing is tried again. */
 @Tag("system")
 @ExtendWith(SharedClassData.class)
-class WornDiskTest {
+class FailedFlushTest {
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void aFlushThatFailsEndsTheGateway() {

@@ -36,7 +36,7 @@ import io.fencegate.verification.history.History;
 import io.fencegate.verification.history.HistoryHeader;
 import io.fencegate.verification.history.JournalEvents;
 import io.fencegate.verification.history.Transport;
-import io.fencegate.verification.parts.SmallParts;
+import io.fencegate.verification.parts.SmallServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client's calls against a real sequencer and a real gateway, each with a media driver of its own. */
 @Tag("system")
-class WholePathTest {
+class EndToEndTest {
     private static final SealKey KEY = SealKey.parse("000102030405060708090a0b0c0d0e0f");
     private static final Duration TTL = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofMillis(300);
@@ -96,7 +96,7 @@ class WholePathTest {
 
     @BeforeEach
     void start() {
-        driver = SmallParts.driver(directory.resolve("aeron"));
+        driver = SmallServers.driver(directory.resolve("aeron"));
         startGateway();
         client = connect();
         successor = connect();
@@ -249,7 +249,7 @@ class WholePathTest {
 
     private void startGateway() {
         gateway = Gateway.launch(
-                SmallParts.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), SealKey.Source.of(KEY)),
+                SmallServers.gateway(driver.aeronDirectoryName(), directory.resolve("journal"), SealKey.Source.of(KEY)),
                 (agent, cause) -> FAILURES.add(agent + ": " + cause));
     }
 
