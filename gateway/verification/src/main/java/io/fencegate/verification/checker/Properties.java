@@ -3,7 +3,7 @@ package io.fencegate.verification.checker;
 import io.fencegate.verification.checker.fact.Calls;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
-import io.fencegate.verification.checker.fact.Scene;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.grant.Exclusion;
 import io.fencegate.verification.checker.grant.Forgery;
 import io.fencegate.verification.checker.grant.GrantOrder;
@@ -40,7 +40,7 @@ public final class Properties {
      */
     public static Findings check(final History history) {
         final Findings findings = new Findings();
-        Calls.tell(history, safety(Scene.of(history), findings));
+        Calls.tell(history, safety(HistoryScope.of(history), findings));
         return findings;
     }
 
@@ -58,31 +58,31 @@ public final class Properties {
 
     /** Like {@link #check(History, long)}, but adds to earlier findings, and returns them. */
     public static Findings check(final History history, final long boundNs, final Findings findings) {
-        final Scene scene = Scene.of(history);
-        final List<Checker> checkers = safety(scene, findings);
-        checkers.add(new Liveness(scene, boundNs, findings));
+        final HistoryScope scope = HistoryScope.of(history);
+        final List<Checker> checkers = safety(scope, findings);
+        checkers.add(new Liveness(scope, boundNs, findings));
         Calls.tell(history, checkers);
         return findings;
     }
 
     /** Checks only S2 and one lease at a time, for a history whose gateways do not share one journal. */
     public static Findings checkGrants(final History history, final Findings findings) {
-        Calls.tell(history, List.of(new GrantOrder(findings), new Exclusion(Scene.of(history), findings)));
+        Calls.tell(history, List.of(new GrantOrder(findings), new Exclusion(HistoryScope.of(history), findings)));
         return findings;
     }
 
-    private static List<Checker> safety(final Scene scene, final Findings findings) {
+    private static List<Checker> safety(final HistoryScope scope, final Findings findings) {
         final List<Checker> checkers = new ArrayList<>();
-        checkers.add(new Uniqueness(scene, findings));
+        checkers.add(new Uniqueness(scope, findings));
         checkers.add(new GrantOrder(findings));
-        checkers.add(new Exclusion(scene, findings));
-        checkers.add(new ReportedFences(scene, findings));
-        checkers.add(new FenceOrder(scene, findings));
-        checkers.add(new ExactlyOnce(scene, findings));
-        checkers.add(new MonotonicResponses(scene, findings));
-        checkers.add(new Durable(scene, findings));
-        checkers.add(new Forgery(scene, findings));
-        final AppendedRecords appended = new AppendedRecords(scene);
+        checkers.add(new Exclusion(scope, findings));
+        checkers.add(new ReportedFences(scope, findings));
+        checkers.add(new FenceOrder(scope, findings));
+        checkers.add(new ExactlyOnce(scope, findings));
+        checkers.add(new MonotonicResponses(scope, findings));
+        checkers.add(new Durable(scope, findings));
+        checkers.add(new Forgery(scope, findings));
+        final AppendedRecords appended = new AppendedRecords(scope);
         checkers.add(appended);
         checkers.add(new CompleteReads(appended, findings));
         checkers.add(new TakeOvers(appended, findings));

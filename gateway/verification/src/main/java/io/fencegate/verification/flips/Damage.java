@@ -1,6 +1,6 @@
 package io.fencegate.verification.flips;
 
-import io.fencegate.verification.flips.Folder.Content;
+import io.fencegate.verification.flips.DirectoryImage.Content;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +13,7 @@ import java.util.Random;
  * @param offset of the first byte that is not what it was
  * @param folder damaged so
  */
-record Damage(Kind kind, String file, long offset, Folder folder) {
+record Damage(Kind kind, String file, long offset, DirectoryImage folder) {
     private static final int PAGE_LENGTH = 4096;
     private static final int TRIES = 64;
 
@@ -34,7 +34,7 @@ record Damage(Kind kind, String file, long offset, Folder folder) {
     }
 
     /** Draws one: of ten, five are flipped bits. @param whole folder @param random of the seed */
-    static Damage next(final Folder whole, final Random random) {
+    static Damage next(final DirectoryImage whole, final Random random) {
         final Kind[] kinds = Kind.values();
         final Kind kind = random.nextBoolean() ? Kind.FLIPPED : kinds[1 + random.nextInt(kinds.length - 1)];
         final List<String> names = List.copyOf(whole.files().keySet());

@@ -54,7 +54,8 @@ final class DamageChecker {
      * @param synced position up to which it was synced
      * @param stderr what the journal says on standard error
      */
-    DamageChecker(final Path directory, final Folder whole, final long synced, final ByteArrayOutputStream stderr)
+    DamageChecker(
+            final Path directory, final DirectoryImage whole, final long synced, final ByteArrayOutputStream stderr)
             throws IOException {
         this.synced = synced;
         this.stderr = stderr;
@@ -68,7 +69,8 @@ final class DamageChecker {
         final byte[] mark = SampleJournal.UNSYNCED.getBytes(StandardCharsets.US_ASCII);
         String file = null;
         int offset = 0;
-        for (final Map.Entry<String, Folder.Content> entry : whole.files().entrySet()) {
+        for (final Map.Entry<String, DirectoryImage.Content> entry :
+                whole.files().entrySet()) {
             final int found = new String(entry.getValue().bytes(), StandardCharsets.ISO_8859_1)
                     .indexOf(new String(mark, StandardCharsets.ISO_8859_1));
             if (found >= 0) {

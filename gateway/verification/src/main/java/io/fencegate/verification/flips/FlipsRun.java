@@ -55,7 +55,8 @@ final class FlipsRun {
             System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
             final Path directory = Files.createDirectories(directories.next());
             final SampleJournal sample = new SampleJournal();
-            final Folder whole = opener.submit(() -> sample.make(directory)).get();
+            final DirectoryImage whole =
+                    opener.submit(() -> sample.make(directory)).get();
             run.damage(
                     whole,
                     new DamageChecker(directory, whole, sample.synced(), stderr),
@@ -77,7 +78,7 @@ final class FlipsRun {
     }
 
     private void damage(
-            final Folder whole,
+            final DirectoryImage whole,
             final DamageChecker checker,
             final ExecutorService opener,
             final int places,

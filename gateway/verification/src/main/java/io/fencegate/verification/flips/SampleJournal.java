@@ -28,7 +28,7 @@ final class SampleJournal {
     private long synced;
 
     /** Writes the journal below a directory, and returns its files. */
-    Folder make(final Path directory) throws IOException {
+    DirectoryImage make(final Path directory) throws IOException {
         final Path first = directory.resolve("first");
         final Path second = directory.resolve("second");
         try (Journal journal = open(first, new RecoveredResources())) {
@@ -38,13 +38,13 @@ final class SampleJournal {
             write(journal, "killed ");
             writeIntoTheNextSegment(journal);
             journal.sync();
-            Folder.of(first).write(second);
+            DirectoryImage.of(first).write(second);
         }
         try (Journal journal = open(second, new RecoveredResources())) {
             write(journal, "synced ");
             synced = journal.sync();
             write(journal, "unsynced ");
-            return Folder.of(second);
+            return DirectoryImage.of(second);
         }
     }
 

@@ -51,8 +51,8 @@ final class SequencerFlips {
         final SequencerFlips run = new SequencerFlips();
         try (JournalDirectories directories =
                 JournalDirectories.open(JournalDirectories.memory(), "fencegate-flips-")) {
-            final List<Folder> images = run.record(config(directories.next()));
-            for (final Folder image : images) {
+            final List<DirectoryImage> images = run.record(config(directories.next()));
+            for (final DirectoryImage image : images) {
                 run.startAndCompare(image, config(directories.next()));
             }
             final Random random = new Random(seed);
@@ -81,14 +81,14 @@ final class SequencerFlips {
     }
 
     /** Returns the directory as a kill leaves it, and as a stop does: two terms, a snapshot and a log after it. */
-    private List<Folder> record(final SequencerConfig config) throws IOException {
+    private List<DirectoryImage> record(final SequencerConfig config) throws IOException {
         try (SequencerNode node = launch(config.withUpkeep(UpkeepConfig.DEFAULT.withSnapshotLength(SNAPSHOT_LENGTH)));
                 FencegateClient client = connect(node, config)) {
             // An entry takes more than 100 bytes of log.
             acquire(client, SNAPSHOT_LENGTH / 100);
             await(() -> node.log().snapshotNewest() > 0);
         }
-        final Folder killed;
+        final DirectoryImage killed;
         try (SequencerNode node = launch(config);
                 FencegateClient client = connect(node, config)) {
             acquire(client, LEASES_AFTER_SNAPSHOT);
@@ -122,7 +122,7 @@ final class SequencerFlips {
         }
     }
 
-    private void startAndCompare(final Folder image, final SequencerConfig config) throws IOException {
+    private void startAndCompare(final DirectoryImage image, final SequencerConfig config) throws IOException {
         image.write(config.directory());
         try (SequencerNode node = launch(config);
                 FencegateClient client = connect(node, config)) {
@@ -176,11 +176,11 @@ final class SequencerFlips {
     }
 
     /** Leaves out the lock and Aeron's liveness marks, which every start replaces. */
-    private static Folder image(final SequencerConfig config) throws IOException {
-        final Map<String, Folder.Content> files =
-                new TreeMap<>(Folder.of(config.directory()).files());
+    private static DirectoryImage image(final SequencerConfig config) throws IOException {
+        final Map<String, DirectoryImage.Content> files =
+                new TreeMap<>(DirectoryImage.of(config.directory()).files());
         files.keySet().removeIf(name -> name.contains("-mark") || name.endsWith(".lock"));
-        return new Folder(files);
+        return new DirectoryImage(files);
     }
 
     /** Outcomes of one kind of damage. */

@@ -48,7 +48,7 @@ final class FloodedGateway implements AutoCloseable {
         final String aeronDirectory = gateway.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         neighbour = new Neighbour(aeronDirectory, new GrantIssuer(keyFile));
-        flooder = deployment.processes().startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
+        flooder = deployment.processes().startWorker("stranger", FloodWorker.class, aeronDirectory, keyFile.toString());
     }
 
     /**
@@ -56,9 +56,9 @@ final class FloodedGateway implements AutoCloseable {
      *
      * @throws io.fencegate.assembly.output.CommandException USAGE if this user may not do that
      */
-    void lendCores() {
+    void prioritiseGateway() {
         Scheduling.runFirst(gateway.process().pid(), Threading.LINE);
-        Scheduling.runLast(flooder.process().pid(), FloodActor.THREAD);
+        Scheduling.runLast(flooder.process().pid(), FloodWorker.THREAD);
     }
 
     /**
@@ -73,7 +73,7 @@ final class FloodedGateway implements AutoCloseable {
     void warmUp(final List<Flood> floods) {
         neighbour.write(WARMUP_NS);
         for (final Flood flood : floods) {
-            endure(flood, 1, WARMUP_BLOCK_NS);
+            measure(flood, 1, WARMUP_BLOCK_NS);
         }
     }
 
@@ -85,7 +85,7 @@ final class FloodedGateway implements AutoCloseable {
      * @param blockNs how long each time, in nanoseconds
      * @return what came of it
      */
-    FloodRow endure(final Flood flood, final int blocks, final long blockNs) {
+    FloodRow measure(final Flood flood, final int blocks, final long blockNs) {
         final List<Histogram> alone = new ArrayList<>();
         final List<Histogram> beside = new ArrayList<>();
         final GatewayFigures before = figures();
@@ -94,10 +94,10 @@ final class FloodedGateway implements AutoCloseable {
         for (int block = 0; block < blocks; block++) {
             alone.add(neighbour.write(blockNs));
             flooder.call(
-                    LineMessage.of(FloodActor.POUR).with("flood", flood.name()).with("serial", serial + 1),
-                    FloodActor.POUR);
+                    LineMessage.of(FloodWorker.POUR).with("flood", flood.name()).with("serial", serial + 1),
+                    FloodWorker.POUR);
             beside.add(neighbour.write(blockNs));
-            final LineMessage poured = flooder.call(LineMessage.of(FloodActor.HOLD), FloodActor.HOLD);
+            final LineMessage poured = flooder.call(LineMessage.of(FloodWorker.HOLD), FloodWorker.HOLD);
             sent += poured.number("sent");
             serial = poured.number("serial");
         }

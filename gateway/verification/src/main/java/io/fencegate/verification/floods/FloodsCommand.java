@@ -67,14 +67,14 @@ public final class FloodsCommand extends TestCommand {
         try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(deployment)) {
             if (isLendingCores) {
-                gateway.lendCores();
+                gateway.prioritiseGateway();
             }
             gateway.warmUp();
             if (!isJson()) {
                 FloodRow.head().forEach(terminal()::print);
             }
             for (final Flood flood : floods) {
-                final FloodRow row = gateway.endure(flood, blocks, BLOCK_NS);
+                final FloodRow row = gateway.measure(flood, blocks, BLOCK_NS);
                 print(isJson() ? row.json().toString() : row.line());
             }
         }

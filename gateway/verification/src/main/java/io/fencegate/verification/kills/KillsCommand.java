@@ -77,7 +77,7 @@ public final class KillsCommand extends TestCommand {
                 JournalDirectories journals = JournalDirectories.open(directory, "fencegate-kills-");
                 GatewayHost host =
                         new GatewayHost(deployment, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {
-            host.hasten(journals.next());
+            host.recordClassData(journals.next());
             final CrashRounds run = new CrashRounds(host, host::kill, drawn);
             while (done < rounds && result.isKept()) {
                 final int count = Math.min(ROUNDS_PER_JOURNAL, rounds - done);

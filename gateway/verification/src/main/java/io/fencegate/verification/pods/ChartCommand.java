@@ -115,10 +115,11 @@ public final class ChartCommand extends IsolatedCommand {
         final OciImage image =
                 archive == null ? OciImage.build(checkout, checkout, unpacked) : new OciImage(archive, unpacked);
         final Chart chart = Chart.render(checkout, image, MountNamespace.ROOT);
-        final ChartRun.Lab lab = new ChartRun.Lab(terminal(), image, chart, earlier, network, new Random(seed));
+        final ChartRun.Context context =
+                new ChartRun.Context(terminal(), image, chart, earlier, network, new Random(seed));
         try {
             for (final List<Step> deployment : deploymentsOf(steps)) {
-                if (!passes(lab, deployment, seed)) {
+                if (!passes(context, deployment, seed)) {
                     return false;
                 }
             }
@@ -128,12 +129,12 @@ public final class ChartCommand extends IsolatedCommand {
         }
     }
 
-    private boolean passes(final ChartRun.Lab lab, final List<Step> steps, final long seed) {
+    private boolean passes(final ChartRun.Context context, final List<Step> steps, final long seed) {
         final long fromNs = System.nanoTime();
         final String name = steps.get(0).toString();
         final ResultLine summary =
                 new ResultLine().with("deployment", name).with("seed", seed).with("steps", steps.size());
-        final List<String> violations = new ChartRun(lab, MountNamespace.ROOT.resolve(name), summary).run(steps);
+        final List<String> violations = new ChartRun(context, MountNamespace.ROOT.resolve(name), summary).run(steps);
         violations.forEach(terminal()::printError);
         print(summary.with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs))
                 .with("violations", violations.size()));

@@ -40,7 +40,7 @@ final class ChartRun {
     private static final String ALLOW = "fencegate sequencer access allow " + Load.PRINCIPAL + " '' acquire watch";
 
     private final Supervisor supervisor;
-    private final Lab lab;
+    private final Context context;
     private final PackagedDeployment deployment;
     private final ResultLine summary;
     private final Cluster cluster;
@@ -59,18 +59,18 @@ final class ChartRun {
      * @param network that of the pods
      * @param random decides what the clients do
      */
-    record Lab(
+    record Context(
             Terminal terminal, OciImage image, Chart chart, EarlierRelease release, Network network, Random random) {}
 
     /** Creates a run that keeps its files in a new directory, and adds its counts to a summary. */
-    ChartRun(final Lab lab, final Path root, final ResultLine summary) {
-        this.lab = lab;
+    ChartRun(final Context context, final Path root, final ResultLine summary) {
+        this.context = context;
         this.summary = summary;
-        cluster = new Cluster(lab.image(), lab.network(), root, exit -> {
+        cluster = new Cluster(context.image(), context.network(), root, exit -> {
             restarts++;
-            lab.terminal().printNotice("restart: " + exit);
+            context.terminal().printNotice("restart: " + exit);
         });
-        deployment = new PackagedDeployment(new Installation(lab.image().rootfs(), root), root, false);
+        deployment = new PackagedDeployment(new Installation(context.image().rootfs(), root), root, false);
         supervisor = deployment.supervisor();
         supervisor.whileWaiting(cluster::sync);
     }
@@ -84,7 +84,7 @@ final class ChartRun {
                 final long fromNs = System.nanoTime();
                 take(step);
                 awaitHealthy();
-                lab.terminal()
+                context.terminal()
                         .printNotice(step + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
             }
             stage = "shutdown";
@@ -95,7 +95,7 @@ final class ChartRun {
             IntStream.range(0, gateway.size()).forEach(member -> journals.put("member" + member, journal(member)));
             return load.check(journals, summary);
         } catch (final CommandException failed) {
-            cluster.pods().forEach(pod -> lab.terminal().printNotice(pod.toString()));
+            cluster.pods().forEach(pod -> context.terminal().printNotice(pod.toString()));
             return List.of(stage + ": " + failed.getMessage());
         } finally {
             cluster.pods().forEach(Pod::kill);
@@ -112,8 +112,8 @@ final class ChartRun {
         }
         switch (step) {
             case INSTALL -> {
-                install(lab.chart().manifests(), ALLOW);
-                load.startProxyClients(lab.random());
+                install(context.chart().manifests(), ALLOW);
+                load.startProxyClients(context.random());
             }
             case LOSE_MEMBER -> {
                 load.workload().beforeDestroying("member0", journal(0));
@@ -123,18 +123,20 @@ final class ChartRun {
             case NODE_DOWN -> keepNodeDown((leaderOf(sequencer) + 1) % sequencer.size());
             case KILL_ALL -> cluster.pods().forEach(Pod::kill);
             default -> {
-                install(lab.release().translate(lab.chart().manifests()), ALLOW + EarlierRelease.CLIENT_OPTIONS);
+                install(
+                        context.release().translate(context.chart().manifests()),
+                        ALLOW + EarlierRelease.CLIENT_OPTIONS);
                 load.awaitService();
-                cluster.apply(lab.chart().manifests());
+                cluster.apply(context.chart().manifests());
                 awaitRollout();
-                load.startProxyClients(lab.random());
+                load.startProxyClients(context.random());
             }
         }
     }
 
     /** The steps of docs/kubernetes.md. */
     private void install(final List<Manifest> manifests, final String grantRights) {
-        cluster.apply(lab.chart().secrets());
+        cluster.apply(context.chart().secrets());
         cluster.apply(manifests);
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
@@ -144,7 +146,7 @@ final class ChartRun {
         awaitRollout();
         final List<String> exec = sequencer.pod(0).exec("sh", "-c", grantRights);
         deployment.finish(deployment.startProgram("exec", grantRights, exec)).requireSuccess();
-        load = new Load(cluster, supervisor, lab.chart(), driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
+        load = new Load(cluster, supervisor, context.chart(), driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
     }
 

@@ -33,7 +33,7 @@ final class DiskServer {
     static final String ON = "on";
 
     /** From here on every flush fails. */
-    static final String WORN = "worn";
+    static final String FAIL_FLUSHES = "worn";
 
     /** From here on a write fails if it contains the bytes that follow in hexadecimal. */
     static final String REFUSE = "refuse ";
@@ -199,7 +199,7 @@ final class DiskServer {
     }
 
     private void switchPower(final String command) throws IOException {
-        isWorn = command.equals(WORN);
+        isWorn = command.equals(FAIL_FLUSHES);
         refused = command.startsWith(REFUSE)
                 ? new String(HexFormat.of().parseHex(command.substring(REFUSE.length())), StandardCharsets.ISO_8859_1)
                 : null;

@@ -79,7 +79,7 @@ final class SimulatedDisk implements AutoCloseable {
 
     /** Fails every flush from now on with an I/O error. */
     void failFlushes() {
-        send(DiskServer.WORN);
+        send(DiskServer.FAIL_FLUSHES);
     }
 
     /** Fails each write that contains these bytes. The file system's own writes succeed, so it stays writable. */

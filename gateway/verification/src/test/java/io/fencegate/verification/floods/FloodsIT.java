@@ -51,10 +51,10 @@ class FloodsIT {
         final Optional<String> refusal;
         try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(deployment)) {
-            refusal = lendCores(gateway);
+            refusal = prioritiseGateway(gateway);
             gateway.warmUp(FLOODS);
             for (final Flood flood : FLOODS) {
-                rows.put(flood, gateway.endure(flood, 1, BLOCK_NS));
+                rows.put(flood, gateway.measure(flood, 1, BLOCK_NS));
             }
         }
 
@@ -82,9 +82,9 @@ class FloodsIT {
     }
 
     /** Without this the neighbour would wait for a core behind the flood, whatever the gateway does. */
-    private static Optional<String> lendCores(final FloodedGateway gateway) {
+    private static Optional<String> prioritiseGateway(final FloodedGateway gateway) {
         try {
-            gateway.lendCores();
+            gateway.prioritiseGateway();
             return Optional.empty();
         } catch (final CommandException refused) {
             return Optional.of(refused.getMessage());

@@ -4,8 +4,8 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.HashMap;
@@ -23,9 +23,9 @@ public final class Exclusion implements Checker {
     private final boolean sees;
     private final Findings findings;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public Exclusion(final Scene scene, final Findings findings) {
-        sees = scene.has(EventKind.ISSUED) && scene.has(EventKind.LEASE_ENDED);
+    /** Begins. @param scope of the history @param findings that are added to */
+    public Exclusion(final HistoryScope scope, final Findings findings) {
+        sees = scope.has(EventKind.ISSUED) && scope.has(EventKind.LEASE_ENDED);
         this.findings = findings;
     }
 

@@ -4,8 +4,8 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Words;
@@ -32,10 +32,10 @@ public final class Forgery implements Checker {
     private final boolean seesSequencer;
     private final Findings findings;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public Forgery(final Scene scene, final Findings findings) {
-        isSealed = scene.header().isSealed();
-        seesSequencer = scene.has(EventKind.ISSUED);
+    /** Begins. @param scope of the history @param findings that are added to */
+    public Forgery(final HistoryScope scope, final Findings findings) {
+        isSealed = scope.header().isSealed();
+        seesSequencer = scope.has(EventKind.ISSUED);
         this.findings = findings;
     }
 

@@ -5,8 +5,8 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,21 +35,21 @@ public final class Uniqueness implements Checker {
     private final Map<Long, Long> endedAt = new HashMap<>();
     private final Map<Opened, Event> bound = new HashMap<>();
     private final Map<Opened, Long> boundTo = new HashMap<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
     private long lifeBegan = NEVER;
     private long suffixLost = NEVER;
     private long directoryLost = NEVER;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public Uniqueness(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    /** Begins. @param scope of the history @param findings that are added to */
+    public Uniqueness(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
     }
 
     @Override
     public void onObserved(final Event event, final long index) {
-        if (scene.isDirectoryLoss(event)) {
+        if (scope.isDirectoryLoss(event)) {
             directoryLost = index;
             bound.clear();
             boundTo.clear();

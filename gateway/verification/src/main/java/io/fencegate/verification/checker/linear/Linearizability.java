@@ -3,8 +3,8 @@ package io.fencegate.verification.checker.linear;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Calls;
 import io.fencegate.verification.checker.fact.Checker;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.checker.fact.Violation;
 import io.fencegate.verification.checker.linear.Linearization.Outcome;
 import io.fencegate.verification.history.Event;
@@ -36,14 +36,14 @@ public final class Linearizability implements Checker {
     private final List<Event> events = new ArrayList<>();
     private final Map<Integer, Integer> places = new HashMap<>();
     private final String resource;
-    private final Scene scene;
+    private final HistoryScope scope;
     private boolean isExcused;
     private boolean forgets;
     private long reclaimed;
 
-    private Linearizability(final String resource, final Scene scene) {
+    private Linearizability(final String resource, final HistoryScope scope) {
         this.resource = resource;
-        this.scene = scene;
+        this.scope = scope;
     }
 
     /**
@@ -58,7 +58,7 @@ public final class Linearizability implements Checker {
     }
 
     static Linearization of(final History history, final String resource, final int nodesMax) {
-        final Linearizability checker = new Linearizability(resource, Scene.of(history));
+        final Linearizability checker = new Linearizability(resource, HistoryScope.of(history));
         Calls.tell(history, List.of(checker));
         return checker.judge(nodesMax);
     }
@@ -83,8 +83,8 @@ public final class Linearizability implements Checker {
 
     @Override
     public void onObserved(final Event event, final long index) {
-        isExcused |= scene.mayLoseWrites(event);
-        forgets |= scene.isPowerLoss(event);
+        isExcused |= scope.mayLoseWrites(event);
+        forgets |= scope.isPowerLoss(event);
         if (event.kind() == EventKind.FENCE_RECLAIMED) {
             reclaimed = Math.max(reclaimed, event.token());
         }
@@ -154,6 +154,6 @@ public final class Linearizability implements Checker {
 
     /** A packet that was refused may arrive again. */
     private boolean isServedAgain(final Operation operation) {
-        return scene.header().transport() == Transport.DATAGRAM && operation.isRefusal();
+        return scope.header().transport() == Transport.DATAGRAM && operation.isRefusal();
     }
 }

@@ -6,8 +6,8 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
@@ -34,7 +34,7 @@ public final class Liveness implements Checker {
     private final Map<String, Set<Call>> open = new HashMap<>();
     private final Map<String, Long> newest = new HashMap<>();
     private final Set<String> written = new HashSet<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private final long boundNs;
     private final Findings findings;
     private boolean isStaleWrong;
@@ -44,12 +44,12 @@ public final class Liveness implements Checker {
     private long ceiling;
     private boolean mayHaveLostFences;
 
-    /** Begins. @param scene of the history @param boundNs within which @param findings that are added to */
-    public Liveness(final Scene scene, final long boundNs, final Findings findings) {
-        this.scene = scene;
+    /** Begins. @param scope of the history @param boundNs within which @param findings that are added to */
+    public Liveness(final HistoryScope scope, final long boundNs, final Findings findings) {
+        this.scope = scope;
         this.boundNs = boundNs;
         this.findings = findings;
-        isStaleWrong = scene.header().isSealed() && scene.has(EventKind.ISSUED);
+        isStaleWrong = scope.header().isSealed() && scope.has(EventKind.ISSUED);
     }
 
     @Override
@@ -79,8 +79,8 @@ public final class Liveness implements Checker {
         if (!event.says(Fault.RESUMED) && !event.says(Fault.JOINED)) {
             healedNs = NEVER;
         }
-        isStaleWrong &= !scene.isDirectoryLoss(event);
-        if (scene.isPowerLoss(event) || scene.isDirectoryLoss(event)) {
+        isStaleWrong &= !scope.isDirectoryLoss(event);
+        if (scope.isPowerLoss(event) || scope.isDirectoryLoss(event)) {
             written.clear();
             mayHaveLostFences = true;
         }

@@ -2,7 +2,7 @@ package io.fencegate.verification.checker.log;
 
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
-import io.fencegate.verification.checker.fact.Scene;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ public final class AppendedRecords implements Checker {
     private final Map<Place, Entry> byPlace = new HashMap<>();
     private final Map<Write, Entry> byWrite = new HashMap<>();
     private final Map<Write, Event> calls = new HashMap<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private boolean isKnown;
 
     private record Place(long generation, long position) {}
@@ -43,10 +43,10 @@ public final class AppendedRecords implements Checker {
         }
     }
 
-    /** Starts without records. @param scene of the history */
-    public AppendedRecords(final Scene scene) {
-        this.scene = scene;
-        isKnown = scene.has(EventKind.APPENDED) || scene.has(EventKind.RECOVERED);
+    /** Starts without records. @param scope of the history */
+    public AppendedRecords(final HistoryScope scope) {
+        this.scope = scope;
+        isKnown = scope.has(EventKind.APPENDED) || scope.has(EventKind.RECOVERED);
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class AppendedRecords implements Checker {
 
     @Override
     public void onObserved(final Event event, final long index) {
-        isKnown &= !scene.isDirectoryLoss(event);
+        isKnown &= !scope.isDirectoryLoss(event);
         switch (event.kind()) {
             case APPENDED -> {
                 final Entry entry = new Entry(event, last(event.resource()));

@@ -5,8 +5,8 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Transport;
@@ -41,14 +41,14 @@ public final class Durable implements Checker {
     private final List<Event> writes = new ArrayList<>();
     private final JournalIndex journal = new JournalIndex();
     private final Losses losses;
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public Durable(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    /** Begins. @param scope of the history @param findings that are added to */
+    public Durable(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
-        losses = new Losses(scene);
+        losses = new Losses(scope);
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class Durable implements Checker {
 
     @Override
     public void onFinished() {
-        if (!scene.hasJournal()) {
+        if (!scope.hasJournal()) {
             return;
         }
         for (final Told each : told) {
@@ -93,7 +93,7 @@ public final class Durable implements Checker {
             }
         }
         writes.forEach(this::sentBySomebody);
-        if (scene.header().transport() == Transport.STREAM) {
+        if (scope.header().transport() == Transport.STREAM) {
             writes.forEach(this::notToldRefused);
         }
     }
@@ -106,7 +106,7 @@ public final class Durable implements Checker {
                 ? journal.at(called.resource(), end.generation(), end.position())
                 : journal.of(called.resource(), called.token(), called.sequence());
         // Only who lies sends other bytes under a sequence; where the gateway is seen inside, callers are our own.
-        final boolean isCompared = hasPlace || end.says(Verdict.ACCEPTED) || scene.has(EventKind.APPENDED);
+        final boolean isCompared = hasPlace || end.says(Verdict.ACCEPTED) || scope.has(EventKind.APPENDED);
         final boolean holds = record != null
                 && record.token() == called.token()
                 && record.sequence() == called.sequence()

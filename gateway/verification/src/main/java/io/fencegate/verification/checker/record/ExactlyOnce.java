@@ -5,8 +5,8 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.HashMap;
@@ -27,27 +27,27 @@ public final class ExactlyOnce implements Checker {
     private final Retractable<Stream> appended = new Retractable<>();
     private final Map<Stream, Event> journaled = new HashMap<>();
     private final Map<Write, Event> accepted = new HashMap<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
     private boolean isCopy;
     private long lostAt = -1;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public ExactlyOnce(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    /** Begins. @param scope of the history @param findings that are added to */
+    public ExactlyOnce(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
     }
 
     @Override
     public void onObserved(final Event event, final long index) {
-        if (scene.mayLoseWrites(event)) {
+        if (scope.mayLoseWrites(event)) {
             lostAt = index;
             accepted.clear();
         }
-        if (scene.isDirectoryLoss(event)) {
+        if (scope.isDirectoryLoss(event)) {
             // A copy may hold an end that the journal had lost since: what stands in it, the journal tells when all is
             // over.
-            isCopy = scene.has(EventKind.RECOVERED);
+            isCopy = scope.has(EventKind.RECOVERED);
             appended.clear();
         }
         final Stream stream = new Stream(event.actor(), event.resource(), event.token());

@@ -3,8 +3,8 @@ package io.fencegate.verification.checker.record;
 import io.fencegate.core.grant.Token;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.HashMap;
@@ -30,19 +30,19 @@ public final class FenceOrder implements Checker {
     private final Map<Place, Long> synced = new HashMap<>();
     private final Map<String, Long> recoveredAt = new HashMap<>();
     private final Map<String, Long> ceilings = new HashMap<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
 
-    /** Begins. @param scene of the history @param findings that are added to */
-    public FenceOrder(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    /** Begins. @param scope of the history @param findings that are added to */
+    public FenceOrder(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
     }
 
     @Override
     public void onObserved(final Event event, final long index) {
         final Place place = new Place(event.actor(), event.resource());
-        if (scene.isDirectoryLoss(event)) {
+        if (scope.isDirectoryLoss(event)) {
             // The floor holds what was answered; only what was on disk is not there any more.
             synced.clear();
         }
@@ -102,7 +102,7 @@ public final class FenceOrder implements Checker {
 
     private void onAnswered(final Place place, final Event event) {
         answered.merge(place, event, (old, young) -> young.token() > old.token() ? young : old);
-        if (!scene.has(EventKind.FENCE_SYNCED)) {
+        if (!scope.has(EventKind.FENCE_SYNCED)) {
             return;
         }
         final Raised fence = raised.get(place);
@@ -131,7 +131,7 @@ public final class FenceOrder implements Checker {
     }
 
     private void onJournaledWrite(final Place place, final Event event) {
-        if (scene.has(EventKind.JOURNALED_FENCE)) {
+        if (scope.has(EventKind.JOURNALED_FENCE)) {
             final Event fence = journaledFences.get(place);
             findings.check(
                     Property.S3,

@@ -1,6 +1,6 @@
 package io.fencegate.verification.checker.record;
 
-import io.fencegate.verification.checker.fact.Scene;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.ArrayList;
@@ -31,17 +31,17 @@ final class Losses {
     }
 
     private final List<Loss> losses = new ArrayList<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private boolean isSummed;
 
-    Losses(final Scene scene) {
-        this.scene = scene;
+    Losses(final HistoryScope scope) {
+        this.scope = scope;
     }
 
     /** Anything was observed. @param event neither a call nor an end @param index of it */
     void onObserved(final Event event, final long index) {
-        if (scene.mayLoseWrites(event)) {
-            losses.add(new Loss(event, index, scene.isDirectoryLoss(event)));
+        if (scope.mayLoseWrites(event)) {
+            losses.add(new Loss(event, index, scope.isDirectoryLoss(event)));
         } else if (event.kind() == EventKind.RECOVERED) {
             // Losses without a recovery between them are one: the first recovery tells of all of them.
             for (int i = losses.size() - 1; i >= 0 && losses.get(i).generationAfter == EVERYTHING; i--) {

@@ -5,8 +5,8 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import java.util.HashMap;
@@ -37,23 +37,23 @@ public final class MonotonicResponses implements Checker {
     private final Map<String, Long> synced = new HashMap<>();
     private final boolean seesAppends;
     private final boolean seesSyncs;
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
     private long lostAt = -1;
 
     /** Creates a checker that adds to the findings. */
-    public MonotonicResponses(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    public MonotonicResponses(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
-        seesAppends = scene.has(EventKind.APPENDED);
+        seesAppends = scope.has(EventKind.APPENDED);
         seesSyncs = seesAppends
-                && scene.has(EventKind.JOURNAL_SYNCED)
-                && scene.header().durability() == Durability.DISK;
+                && scope.has(EventKind.JOURNAL_SYNCED)
+                && scope.header().durability() == Durability.DISK;
     }
 
     @Override
     public void onObserved(final Event event, final long index) {
-        if (scene.mayLoseWrites(event)) {
+        if (scope.mayLoseWrites(event)) {
             lostAt = index;
             places.clear();
             sequences.clear();

@@ -4,8 +4,8 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.verification.checker.fact.Call;
 import io.fencegate.verification.checker.fact.Checker;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.history.Event;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,23 +35,23 @@ public final class ReportedFences implements Checker {
     private final Map<String, Long> tokenSynced = new HashMap<>();
     private final Map<Call, Before> before = new HashMap<>();
     private final Map<String, Actor> actors = new HashMap<>();
-    private final Scene scene;
+    private final HistoryScope scope;
     private final Findings findings;
     private long lossCount;
     private long directoryLostAt = -1;
 
     /** Creates a checker that adds to the findings. */
-    public ReportedFences(final Scene scene, final Findings findings) {
-        this.scene = scene;
+    public ReportedFences(final HistoryScope scope, final Findings findings) {
+        this.scope = scope;
         this.findings = findings;
     }
 
     @Override
     public void onObserved(final Event event, final long index) {
-        if (scene.isPowerLoss(event)) {
+        if (scope.isPowerLoss(event)) {
             lossCount++;
         }
-        if (scene.isDirectoryLoss(event)) {
+        if (scope.isDirectoryLoss(event)) {
             // The operator's floor holds what was on disk.
             directoryLostAt = index;
             refused.clear();

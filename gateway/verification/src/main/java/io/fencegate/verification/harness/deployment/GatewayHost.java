@@ -69,7 +69,7 @@ public final class GatewayHost implements AutoCloseable {
     }
 
     /** Halves the start-up time of later gateways, by running one on a new journal to record a class data archive. */
-    public void hasten(final Path journal) {
+    public void recordClassData(final Path journal) {
         final Path classData = deployment.root().resolve("gateway.jsa");
         flags.add("-XX:ArchiveClassesAtExit=" + classData);
         begin(journal, StandbyGateway.REHEARSAL);

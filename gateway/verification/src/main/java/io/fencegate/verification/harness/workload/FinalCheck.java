@@ -5,8 +5,8 @@ import io.fencegate.journal.LogicalHash;
 import io.fencegate.verification.checker.Properties;
 import io.fencegate.verification.checker.fact.Calls;
 import io.fencegate.verification.checker.fact.Findings;
+import io.fencegate.verification.checker.fact.HistoryScope;
 import io.fencegate.verification.checker.fact.Property;
-import io.fencegate.verification.checker.fact.Scene;
 import io.fencegate.verification.checker.grant.Forgery;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.load.ComparisonResult;
@@ -54,7 +54,7 @@ public final class FinalCheck {
         if (sealed == null) {
             required.remove(Property.S6);
         } else {
-            Calls.tell(sealed, List.of(new Forgery(Scene.of(sealed), findings)));
+            Calls.tell(sealed, List.of(new Forgery(HistoryScope.of(sealed), findings)));
         }
         report(findings, required);
         required.stream()

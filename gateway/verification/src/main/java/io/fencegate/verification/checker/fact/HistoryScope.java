@@ -16,7 +16,7 @@ import java.util.Set;
  *
  * <p>Immutable once made; one thread.
  */
-public final class Scene {
+public final class HistoryScope {
     private static final Set<EventKind> OF_GATEWAYS = EnumSet.of(
             EventKind.FENCE_RAISED,
             EventKind.OPEN_TAKEN,
@@ -39,7 +39,7 @@ public final class Scene {
     private final Set<String> gateways = new HashSet<>();
     private final Set<String> others = new HashSet<>();
 
-    private Scene(final HistoryHeader header) {
+    private HistoryScope(final HistoryHeader header) {
         this.header = header;
     }
 
@@ -49,17 +49,17 @@ public final class Scene {
      * @param history whole
      * @return what is in it
      */
-    public static Scene of(final History history) {
-        final Scene scene = new Scene(history.header());
+    public static HistoryScope of(final History history) {
+        final HistoryScope scope = new HistoryScope(history.header());
         for (final Event event : history.events()) {
-            scene.kinds.add(event.kind());
+            scope.kinds.add(event.kind());
             if (OF_GATEWAYS.contains(event.kind())) {
-                scene.gateways.add(event.actor());
+                scope.gateways.add(event.actor());
             } else if (!OF_ANYBODY.contains(event.kind())) {
-                scene.others.add(event.actor());
+                scope.others.add(event.actor());
             }
         }
-        return scene;
+        return scope;
     }
 
     /** The conditions. @return the header */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param files by their path in the folder
  */
-record Folder(Map<String, Content> files) {
+record DirectoryImage(Map<String, Content> files) {
     private static final String WRITERS = "writer.";
 
     /**
@@ -31,7 +31,7 @@ record Folder(Map<String, Content> files) {
     record Content(byte[] bytes, long length) {}
 
     /** Reads a folder, but for what tells of its writer: a copy has none. */
-    static Folder of(final Path root) throws IOException {
+    static DirectoryImage of(final Path root) throws IOException {
         final Map<String, Content> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(root)) {
             for (final Path path : paths.filter(Files::isRegularFile).toList()) {
@@ -40,7 +40,7 @@ record Folder(Map<String, Content> files) {
                 }
             }
         }
-        return new Folder(files);
+        return new DirectoryImage(files);
     }
 
     private static Content trim(final byte[] bytes) {
@@ -52,14 +52,14 @@ record Folder(Map<String, Content> files) {
     }
 
     /** The same but for one file. @param name of it @param content null: it is missing */
-    Folder with(final String name, final Content content) {
+    DirectoryImage with(final String name, final Content content) {
         final Map<String, Content> changed = new TreeMap<>(files);
         if (content == null) {
             changed.remove(name);
         } else {
             changed.put(name, content);
         }
-        return new Folder(changed);
+        return new DirectoryImage(changed);
     }
 
     /** Writes it. @param root which does not exist */

@@ -17,7 +17,7 @@ import java.util.concurrent.SynchronousQueue;
  *
  * <p>One thread pours; another one reads the orders.
  */
-final class FloodActor {
+final class FloodWorker {
     /** Order: pour {@code flood}; the answer comes once something was sent. */
     static final String POUR = "pour";
 
@@ -36,7 +36,7 @@ final class FloodActor {
     private final GrantIssuer issuer;
     private FloodGenerator generator;
 
-    private FloodActor(final Aeron aeron, final GrantIssuer issuer) {
+    private FloodWorker(final Aeron aeron, final GrantIssuer issuer) {
         this.aeron = aeron;
         this.issuer = issuer;
     }
@@ -51,7 +51,7 @@ final class FloodActor {
     public static void main(final String[] args) throws IOException, InterruptedException {
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(args[0]));
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            final FloodActor actor = new FloodActor(aeron, new GrantIssuer(Path.of(args[1])));
+            final FloodWorker actor = new FloodWorker(aeron, new GrantIssuer(Path.of(args[1])));
             final Thread pouring = new Thread(actor::run, THREAD);
             pouring.setDaemon(true);
             pouring.start();
