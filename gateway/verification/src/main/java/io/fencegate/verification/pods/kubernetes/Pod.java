@@ -157,11 +157,6 @@ public final class Pod {
         return volumes.get(volumeName);
     }
 
-    /** Returns the pod's name, which a StatefulSet gives its successor too. */
-    public String name() {
-        return name;
-    }
-
     /** Returns its IP address. */
     public String address() {
         return Network.address(host);
