@@ -19,7 +19,7 @@ public abstract class IsolatedCommand extends TestCommand {
     @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
     private boolean inside;
 
-    /** Creates a command that prints to a terminal(). */
+    /** Creates a command that prints to a terminal. */
     protected IsolatedCommand(final Terminal terminal) {
         super(terminal);
     }
