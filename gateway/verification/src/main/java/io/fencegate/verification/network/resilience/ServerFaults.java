@@ -1,6 +1,7 @@
 package io.fencegate.verification.network.resilience;
 
-import io.fencegate.verification.harness.host.DirectorySnapshot;
+import io.fencegate.app.process.ChildProcess;
+import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,8 +98,10 @@ final class ServerFaults {
         scenario.prepare(scenario.timeouts().leaseMs());
         final Path journal = scenario.deployment().journal();
         final Path older = journal.resolveSibling("journal-older");
-        SupervisedServer.whilePaused(
-                List.of(scenario.deployment().gateway()), () -> DirectorySnapshot.copy(journal, older));
+        final ChildProcess gateway = scenario.deployment().gateway().process();
+        gateway.suspend();
+        Shell.run("cp", "-r", journal.toString(), older.toString());
+        gateway.resume();
         scenario.awaitWrites(scenario.a(), System.nanoTime());
         replaceJournal(scenario, "journal-newer", older);
     }
