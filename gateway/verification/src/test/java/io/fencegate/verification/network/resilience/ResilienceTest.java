@@ -2,9 +2,9 @@ package io.fencegate.verification.network.resilience;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class ResilienceTest {
     private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
 
     private final List<String> table = new ArrayList<>(FaultResult.TABLE_HEAD);
-    private LocalDeployment processes;
+    private ClassPathDeployment processes;
     private ResilienceRun run;
 
     static Stream<RecoveryFault> faults() {
@@ -44,7 +44,7 @@ class ResilienceTest {
     @BeforeAll
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
     void open() {
-        processes = LocalDeployment.open(null, "fencegate-chaos-");
+        processes = ClassPathDeployment.open(null, "fencegate-chaos-");
         run = new ResilienceRun(processes, Timeouts.SHORT);
     }
 
