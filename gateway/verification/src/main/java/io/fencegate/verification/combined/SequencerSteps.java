@@ -12,7 +12,7 @@ final class SequencerSteps {
     /** About as long as a failover, and well below the timeout of the load. */
     private static final long STALL_MS = 1_500;
 
-    /** Longer than a rebuild takes, and than the load holds a lock. */
+    /** Longer than a rebuild usually takes, and than the load holds a lock. */
     private static final Duration TTL = Duration.ofSeconds(8);
 
     private final PartitionRun partition;
@@ -38,17 +38,29 @@ final class SequencerSteps {
             partition.pauseLoad();
         }
         partition.awaitReported();
+        Duration ttl = TTL;
+        while (!rebuildWithin(ttl)) {
+            ttl = ttl.multipliedBy(2);
+        }
+    }
+
+    /** Returns false if the lease ended before the new sequencer responded, so that nothing was checked. */
+    private boolean rebuildWithin(final Duration ttl) {
         final long requestedNs = System.nanoTime();
-        final Grant held = probe.acquire(TTL);
-        sequencer.rebuild(TTL);
-        probe.awaitSuccessor(held);
+        final Grant held = probe.acquire(ttl);
+        sequencer.rebuild(ttl);
+        final boolean wasWithheld = probe.isDenied(held.resource());
+        if (wasWithheld) {
+            probe.awaitSuccessor(held);
+        }
         final Duration elapsed = Duration.ofNanos(System.nanoTime() - requestedNs);
-        if (elapsed.compareTo(TTL) < 0) {
-            throw Checks.violation(held.resource() + " has two holders: its lease of " + TTL.toMillis()
+        if (elapsed.compareTo(ttl) < 0) {
+            throw Checks.violation(held.resource() + " has two holders: its lease of " + ttl.toMillis()
                     + " ms was granted again after " + elapsed.toMillis() + " ms");
         }
         probe.awaitTokenAbove(held);
         partition.awaitReported();
+        return wasWithheld;
     }
 
     /**

@@ -89,6 +89,12 @@ public final class TokenProbe {
         return await("a lease", config, client -> tryAcquire(client, names.next(), ttl));
     }
 
+    /** Tries to acquire a lease, and returns whether the sequencer's first response denies it. */
+    public boolean isDenied(final String name) {
+        return await("a response", config, client -> Optional.of(tryAcquire(client, name, TTL_SHORT)))
+                .isEmpty();
+    }
+
     /** Returns the next grant of a lease, as soon as another client can get it. */
     public Grant awaitSuccessor(final Grant earlier) {
         return await("a successor", config, client -> tryAcquire(client, earlier.resource(), TTL_SHORT));
