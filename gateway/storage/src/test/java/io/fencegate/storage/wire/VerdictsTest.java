@@ -282,7 +282,8 @@ class VerdictsTest {
     @ValueSource(booleans = {false, true})
     void onceTheReserveForFencesIsUsedUpNoneRisesAndThoseThatAreThereStand(final boolean isUdp) throws Exception {
         fixture.isUdp = isUdp;
-        fixture.freeFloorBytes = Files.getFileStore(directory).getUsableSpace() / 2 * 3;
+        // Opens may use half of the disk reserve, so that half must be gone too.
+        fixture.freeFloorBytes = Files.getFileStore(directory).getUsableSpace() * 4;
         fixture.launch();
         final String longest = "x".repeat(128);
         try (WireClient alice = fixture.welcomed(ALICE)) {
