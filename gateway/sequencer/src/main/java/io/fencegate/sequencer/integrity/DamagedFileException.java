@@ -15,6 +15,7 @@ public final class DamagedFileException extends IllegalArgumentException {
     public DamagedFileException(final Path file, final String reason) {
         super("a sequencer file is damaged: file=" + file + " reason=" + reason
                 + "; move this node's directory away and start it again: it copies the log from the other nodes."
-                + " A single node starts empty instead, so first let its leases expire");
+                + " A single node starts empty instead, so add --set sequencer.grant.delay=DURATION,"
+                + " above the longest TTL in use");
     }
 }
