@@ -3,6 +3,9 @@ package io.fencegate.benchmarks;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.jobs.JobsSize;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Build;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +56,12 @@ final class JobOptions {
                     + " job starts).")
     private Integer starts;
 
+    @Option(
+            names = "--checkout",
+            paramLabel = "DIR",
+            description = "With --jobs, also compare with the server and client that are built in another checkout.")
+    private Path checkout;
+
     boolean isChosen() {
         return jobs != null;
     }
@@ -60,8 +69,8 @@ final class JobOptions {
     /** Refuses invalid values, and options that need {@code --jobs} without it. */
     void check(final RunOptions options) {
         if (!isChosen()) {
-            if (Stream.of(profiles, transports, warmUpSeconds, starts).anyMatch(Objects::nonNull)) {
-                throw options.wrong("--profiles, --transports, --warmup and --starts need --jobs");
+            if (Stream.of(profiles, transports, warmUpSeconds, starts, checkout).anyMatch(Objects::nonNull)) {
+                throw options.wrong("--profiles, --transports, --warmup, --starts and --checkout need --jobs");
             }
             return;
         }
@@ -76,6 +85,9 @@ final class JobOptions {
                 Stream.of(Transport.values()).map(Transport::toString).toList());
         options.check("--warmup", warmUpSeconds(), 0, WARM_UP_MAX_S);
         options.check("--starts", Objects.requireNonNullElse(starts, 1), 1, STARTS_MAX);
+        if (checkout != null && !Files.isDirectory(Build.jarsOf(checkout))) {
+            throw options.wrong("--checkout=" + checkout + " is not a built checkout; run ./fencegate --version in it");
+        }
     }
 
     JobsSize size(final PeersSize blocks) {
@@ -87,7 +99,8 @@ final class JobOptions {
                         .toList(),
                 blocks,
                 Objects.requireNonNullElse(starts, 0),
-                Duration.ofSeconds(warmUpSeconds()));
+                Duration.ofSeconds(warmUpSeconds()),
+                checkout == null ? List.of() : List.of(Build.of(checkout)));
     }
 
     private List<String> profiles() {

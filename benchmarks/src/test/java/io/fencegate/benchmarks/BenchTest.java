@@ -46,6 +46,8 @@ class BenchTest {
                 "peers --jobs cycle --transports tcp",
                 "peers --jobs cycle --warmup -1",
                 "peers --jobs cycle --starts 0",
+                "peers --jobs cycle --checkout nowhere",
+                "peers --checkout .",
                 "peers --profiles laptop",
                 "peers --replicated redis",
                 "peers --replicated --window 0",

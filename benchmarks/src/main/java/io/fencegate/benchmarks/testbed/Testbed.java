@@ -76,7 +76,14 @@ public final class Testbed implements AutoCloseable {
     /** Starts the packaged {@code up --nodes 1}, with further settings of the form {@code name=value}. */
     public FencegateServer startServer(final String profile, final boolean isSynced, final String... settings)
             throws IOException {
-        return add(new FencegateServer(confined(installation.launcher()), profile, newDirectory(), isSynced, settings));
+        return startServer(Build.own(installation), profile, isSynced, settings);
+    }
+
+    /** Starts the packaged {@code up} of a build. */
+    public FencegateServer startServer(
+            final Build build, final String profile, final boolean isSynced, final String... settings)
+            throws IOException {
+        return add(new FencegateServer(confined(build.launcher()), profile, newDirectory(), isSynced, settings));
     }
 
     /** Starts a peer's server. */
@@ -112,10 +119,22 @@ public final class Testbed implements AutoCloseable {
             final String address,
             final int count)
             throws IOException {
-        final List<String> command =
-                Programs.ownJava(adapter, server.endpointsFile().toString(), address);
+        final Build own = new Build(name, installation.launcher(), Programs.OWN_CLASS_PATH);
+        return startClients(own, server, adapter, address, count);
+    }
+
+    /** Starts load processes with the client library of a build. */
+    public MeasuredSystem startClients(
+            final Build build,
+            final FencegateServer server,
+            final Class<? extends Peer> adapter,
+            final String address,
+            final int count)
+            throws IOException {
+        final String endpoints = server.endpointsFile().toString();
+        final List<String> command = Programs.ownJava(build.classPath(), adapter, endpoints, address);
         final List<String> placed = server.spins() ? PinnedLayout.besideServer(command, taskset()) : command;
-        return new MeasuredSystem(name, List.of(server.handle()), startLoads(placed, count));
+        return new MeasuredSystem(build.name(), List.of(server.handle()), startLoads(placed, count));
     }
 
     /** Connects a polling client in this JVM. Over UDP it has its own media driver. */

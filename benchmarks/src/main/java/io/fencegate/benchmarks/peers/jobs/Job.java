@@ -74,7 +74,18 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
     }
 
     /** A figure over one transport, with its goals for the default profile and for one that spins. */
-    record Target(Transport transport, Metric metric, Goal goal, Goal spinningGoal) {}
+    record Target(Transport transport, Metric metric, Goal goal, Goal spinningGoal) {
+        /** Returns the same figure with the goal of being no worse than another build. */
+        Target againstAnotherBuild() {
+            final Goal noWorse = metric == Metric.RATE ? atLeast(1) : atMost(1);
+            return new Target(transport, metric, noWorse, noWorse);
+        }
+    }
+
+    /** A suspension wakes every thread, which could undo the placement that the worst start is meant to show. */
+    boolean suspendsIdleServer() {
+        return variant != Variant.WORST_START;
+    }
 
     /** Returns the transports that have a row. */
     List<Transport> transports() {

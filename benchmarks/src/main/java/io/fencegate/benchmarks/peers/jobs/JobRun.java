@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.peers.client.MeasuredSystem.Sample;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Testbed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,10 +21,10 @@ import java.util.concurrent.Callable;
  * @param run of the benchmark
  * @param size how much is measured
  * @param job what the clients do
- * @param server Fencegate's
+ * @param servers Fencegate's, one of each build
  * @param subjects Fencegate's and the peers'
  */
-record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<MeasuredSystem> subjects) {
+record JobRun(Run run, JobsSize size, Job job, List<FencegateServer> servers, List<MeasuredSystem> subjects) {
     /**
      * What one start of a system yielded.
      *
@@ -36,10 +37,14 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Meas
 
     /** Starts processes that use Fencegate's server through the thread-safe API. */
     static MeasuredSystem startClients(
-            final Testbed testbed, final FencegateServer server, final Transport transport, final int processes)
+            final Testbed testbed,
+            final Build build,
+            final FencegateServer server,
+            final Transport transport,
+            final int processes)
             throws IOException {
         final String url = transport == Transport.IPC ? server.localUrl() : server.url(transport);
-        return testbed.startClients("Fencegate", server, ConnectionPeer.class, url, processes);
+        return testbed.startClients(build, server, ConnectionPeer.class, url, processes);
     }
 
     /** Returns one result for each system. It has fewer samples if the run was stopped. */
@@ -64,10 +69,13 @@ record JobRun(Run run, JobsSize size, Job job, FencegateServer server, List<Meas
 
     private Sample block(final MeasuredSystem subject, final long durationNs) throws Exception {
         final JobLoad load = job.load();
-        final Callable<Sample> block = () -> subject.measure(load.command(), durationNs, load.argument());
-        // A suspension wakes every thread, which could undo the placement that the worst start is meant to show.
-        final boolean keepsRunning = job.variant() == Job.Variant.WORST_START && !server.spins();
-        final boolean isOurs = subject.servers().contains(server.handle());
-        return isOurs || keepsRunning ? block.call() : server.whileSuspended(block);
+        Callable<Sample> block = () -> subject.measure(load.command(), durationNs, load.argument());
+        for (final FencegateServer server : servers) {
+            if (!subject.servers().contains(server.handle()) && (server.spins() || job.suspendsIdleServer())) {
+                final Callable<Sample> inner = block;
+                block = () -> server.whileSuspended(inner);
+            }
+        }
+        return block.call();
     }
 }

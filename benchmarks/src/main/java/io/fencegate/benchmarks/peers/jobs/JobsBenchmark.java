@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.run.Benchmark;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
 import java.io.IOException;
@@ -25,6 +26,9 @@ public final class JobsBenchmark implements Benchmark {
     private final JobsSize size;
     private final List<PeerSystem> systems;
 
+    /** This checkout's build, and then those that it is compared with. */
+    private final List<Build> builds = new ArrayList<>();
+
     public JobsBenchmark(final Installation installation, final JobsSize size) {
         this(installation, size, PeerSystems.ofJobs(installation.programs(), installation.libraries()));
     }
@@ -33,6 +37,8 @@ public final class JobsBenchmark implements Benchmark {
         this.installation = installation;
         this.size = size;
         this.systems = List.copyOf(systems);
+        builds.add(Build.own(installation));
+        builds.addAll(size.otherBuilds());
     }
 
     @Override
@@ -57,7 +63,7 @@ public final class JobsBenchmark implements Benchmark {
     private List<Measure> compare(final Run run, final Job job) throws Exception {
         final List<Measure> rows = new ArrayList<>();
         final List<PeerSystem> peers = installedPeers(job, rows);
-        if (peers.isEmpty()) {
+        if (peers.isEmpty() && size.otherBuilds().isEmpty()) {
             return rows;
         }
         final List<Transport> transports =
@@ -138,18 +144,27 @@ public final class JobsBenchmark implements Benchmark {
         do {
             starts.add(measureStart(run, job, profile, transports, peers));
         } while (starts.size() < size.startsOf(job) && !run.isStopped());
-        final List<Measure> rows = new ArrayList<>();
+        final List<JobRow> rows = new ArrayList<>();
+        final int firstPeer = builds.size() * transports.size();
         for (final Job.Target target : job.targets()) {
             final int own = transports.indexOf(target.transport());
-            for (int peer = 0; own >= 0 && peer < peers.size(); peer++) {
-                rows.add(new JobRow(job, target, profile, column(starts, own), column(starts, transports.size() + peer))
-                        .measure(size.startsOf(job), size.blocks().rounds()));
+            if (own < 0) {
+                continue;
+            }
+            final List<JobRun.Result> ours = column(starts, own);
+            for (int peer = 0; peer < peers.size(); peer++) {
+                rows.add(new JobRow(job, target, profile, ours, column(starts, firstPeer + peer)));
+            }
+            for (int other = own + transports.size(); other < firstPeer; other += transports.size()) {
+                rows.add(new JobRow(job, target.againstAnotherBuild(), profile, ours, column(starts, other)));
             }
         }
-        return rows;
+        return rows.stream()
+                .map(row -> row.measure(size.startsOf(job), size.blocks().rounds()))
+                .toList();
     }
 
-    /** Returns the results of the transports, followed by those of the peers. */
+    /** Returns the results of each build's transports, followed by those of the peers. */
     private List<JobRun.Result> measureStart(
             final Run run,
             final Job job,
@@ -158,17 +173,21 @@ public final class JobsBenchmark implements Benchmark {
             final List<PeerSystem> peers)
             throws Exception {
         try (Testbed testbed = new Testbed(installation, run, job.variant() == Job.Variant.ONE_CORE)) {
-            final FencegateServer server =
-                    testbed.startServer(profile, job.durability().isSynced());
+            final List<FencegateServer> servers = new ArrayList<>();
             final List<MeasuredSystem> subjects = new ArrayList<>();
-            for (final Transport transport : transports) {
-                subjects.add(JobRun.startClients(
-                        testbed, server, transport, job.load().processes()));
+            for (final Build build : builds) {
+                final FencegateServer server =
+                        testbed.startServer(build, profile, job.durability().isSynced());
+                servers.add(server);
+                for (final Transport transport : transports) {
+                    subjects.add(JobRun.startClients(
+                            testbed, build, server, transport, job.load().processes()));
+                }
             }
             for (final PeerSystem peer : peers) {
                 subjects.add(peer.start(testbed, job.durability(), job.load().processes()));
             }
-            return new JobRun(run, size, job, server, subjects).measure();
+            return new JobRun(run, size, job, servers, subjects).measure();
         }
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.benchmarks.peers.jobs;
 
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Build;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param blocks the peers, the payload length, and the number and length of the blocks that are counted
  * @param starts how often all processes of a job are started; 0 for each job's default
  * @param warmUpMax the longest warm-up of one system
+ * @param otherBuilds of Fencegate, which are measured like peers
  */
 public record JobsSize(
         List<String> jobs,
@@ -22,7 +24,8 @@ public record JobsSize(
         List<Transport> transports,
         PeersSize blocks,
         int starts,
-        Duration warmUpMax) {
+        Duration warmUpMax,
+        List<Build> otherBuilds) {
     private static final int WORST_OF = 10;
 
     /** Freezes the lists. */
@@ -30,6 +33,7 @@ public record JobsSize(
         jobs = List.copyOf(jobs);
         profiles = List.copyOf(profiles);
         transports = List.copyOf(transports);
+        otherBuilds = List.copyOf(otherBuilds);
     }
 
     /** {@return the names of all jobs, in the order of the table} */

@@ -9,6 +9,7 @@ import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
 import io.fencegate.benchmarks.run.WrongResponseException;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Installation;
 import io.fencegate.benchmarks.testbed.Testbed;
 import io.fencegate.harness.Spread;
@@ -57,7 +58,7 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
         final int rounds = size.blocks().rounds();
         for (final Transport transport : size.transports()) {
             final LoadProcess load =
-                    JobRun.startClients(testbed, server, transport, 1).load();
+                    JobRun.startClients(testbed, Build.own(installation), server, transport, 1).load();
             final List<Double> millis = new ArrayList<>();
             for (int round = -rounds; round < rounds && !run.isStopped(); round++) {
                 final long elapsedNs = firstWrite(load);
@@ -164,7 +165,7 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
             return Measure.skipped("", what, IDLE_PERCENT, "stopped before the time was up");
         }
         // A server that hangs would be idle too.
-        firstWrite(JobRun.startClients(testbed, server, Transport.IPC, 1).load());
+        firstWrite(JobRun.startClients(testbed, Build.own(installation), server, Transport.IPC, 1).load());
         return Measure.value("", what, IDLE_PERCENT, new Figure("CPU", percent, "% of a core"));
     }
 

@@ -16,6 +16,9 @@ import java.util.List;
  * @param directories that are searched, in this order
  */
 public record Programs(List<Path> directories) {
+    /** The class path of this JVM. */
+    public static final String OWN_CLASS_PATH = System.getProperty("java.class.path");
+
     private static final String HEAP = "512m";
 
     /** Freezes the list. */
@@ -82,7 +85,12 @@ public record Programs(List<Path> directories) {
 
     /** Returns the command of a JVM with this one's class path, and the flags that Aeron and Chronicle need. */
     public static List<String> ownJava(final Class<?> main, final String... args) {
-        final List<String> command = java(System.getProperty("java.class.path"), main.getName(), args);
+        return ownJava(OWN_CLASS_PATH, main, args);
+    }
+
+    /** Like {@link #ownJava(Class, String...)}, with another class path. */
+    public static List<String> ownJava(final String classPath, final Class<?> main, final String... args) {
+        final List<String> command = java(classPath, main.getName(), args);
         command.addAll(
                 1,
                 ChildProcess.flags().stream()

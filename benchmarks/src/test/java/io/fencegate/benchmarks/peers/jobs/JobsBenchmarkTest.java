@@ -23,6 +23,7 @@ import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.run.Results;
 import io.fencegate.benchmarks.run.Run;
 import io.fencegate.benchmarks.run.Transport;
+import io.fencegate.benchmarks.testbed.Build;
 import io.fencegate.benchmarks.testbed.Installation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,14 +128,36 @@ class JobsBenchmarkTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    @Timeout(300)
+    void anotherBuildGetsARowForEachTransport() throws Exception {
+        final List<String> launcher = Programs.ownJava(Fencegate.class);
+        final Build other = new Build("Other", launcher, Programs.OWN_CLASS_PATH);
+        final List<Measure> rows = rows(new JobsBenchmark(
+                new Installation(launcher, Programs.ofMachine(), peer -> null),
+                size(List.of(), List.of(other), "async")));
+        assertEquals(
+                List.of("laptop IPC rate against Other", "laptop UDP rate against Other"),
+                rows.stream()
+                        .filter(row -> List.of(Outcome.MET, Outcome.NOT_MET).contains(row.outcome()))
+                        .map(row -> row.what().split("; ")[1])
+                        .toList(),
+                rows::toString);
+    }
+
     private List<Measure> rows(final JobsBenchmark benchmark) throws Exception {
         return benchmark.run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 
     private static JobsSize size(final List<String> peers, final String... jobs) {
+        return size(peers, List.of(), jobs);
+    }
+
+    private static JobsSize size(final List<String> peers, final List<Build> others, final String... jobs) {
         final PeersSize blocks = new PeersSize(peers, List.of(), List.of(), List.of(), 64, 0, 1, 20_000_000, false);
         return new JobsSize(
-                List.of(jobs), List.of("laptop"), List.of(Transport.values()), blocks, 0, Duration.ofMillis(20));
+                List.of(jobs), List.of("laptop"), List.of(Transport.values()), blocks, 0, Duration.ofMillis(20), others);
     }
 
     /** The peer takes 50 µs in each start. */
