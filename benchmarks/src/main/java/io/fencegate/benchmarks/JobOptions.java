@@ -24,8 +24,8 @@ final class JobOptions {
             split = ",",
             paramLabel = "JOB",
             description = "Measure whole jobs through the thread-safe API, against their goals: all, or some of cycle,"
-                    + " cycle-synced, async, async-synced, threads, threads-synced, write, starts, paced, one-core,"
-                    + " own-locks, contended, contended-synced, connect, cli, idle.")
+                    + " everyday, cycle-3, everyday-3, cycle-synced, async, async-synced, threads, threads-synced,"
+                    + " write, starts, paced, one-core, own-locks, contended, contended-synced, connect, cli, idle.")
     private List<String> jobs;
 
     @Option(
@@ -53,7 +53,7 @@ final class JobOptions {
             names = "--starts",
             paramLabel = "N",
             description = "With --jobs, how often the processes of a comparison are started (default: 1; 10 for the"
-                    + " job starts).")
+                    + " jobs starts, everyday and everyday-3).")
     private Integer starts;
 
     @Option(

@@ -8,6 +8,7 @@ import static io.fencegate.benchmarks.peers.DurabilityClass.SYNCED;
 import static io.fencegate.benchmarks.run.Transport.IPC;
 import static io.fencegate.benchmarks.run.Transport.UDP;
 
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.peers.DurabilityClass;
 import io.fencegate.benchmarks.peers.load.Block;
@@ -28,6 +29,9 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
     /** All of them, in the order of the table. A goal is for Fencegate's figure divided by the peer's. */
     static final List<Job> ALL = List.of(
             of("cycle", JobLoad.CYCLE, PAGE_CACHE, p50(IPC, 1), p99(IPC, 2), p50(UDP, 1.2), p99(UDP, 2)),
+            of("everyday", JobLoad.EVERYDAY, PAGE_CACHE, p50(IPC, 2), p50(UDP, 2)),
+            new Job("cycle-3", JobLoad.CYCLE, PAGE_CACHE, Variant.THREE_NODES, List.of(p50(IPC, 3))),
+            new Job("everyday-3", JobLoad.EVERYDAY, PAGE_CACHE, Variant.THREE_NODES, List.of(p50(IPC, 3))),
             of("cycle-synced", JobLoad.CYCLE, SYNCED, p50(IPC, 1.2), p50(UDP, 1.2)),
             of("async", JobLoad.ASYNC, PAGE_CACHE, rate(IPC, 20), rate(UDP, 5)),
             of("async-synced", JobLoad.ASYNC, SYNCED, rate(UDP, 3)),
@@ -53,7 +57,9 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         /** Ten times by default, and the goal is for the worst start. */
         WORST_START,
         /** Every server and client on the same core. */
-        ONE_CORE
+        ONE_CORE,
+        /** Three sequencer nodes in the server's process, instead of one. */
+        THREE_NODES
     }
 
     /** The figure of a block that a row compares. */
@@ -82,9 +88,22 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         }
     }
 
-    /** A suspension wakes every thread, which could undo the placement that the worst start is meant to show. */
+    /**
+     * A suspension wakes every thread, which could undo the placement that the worst start is meant to show. It could
+     * also cause an election among three nodes, and would hold back a new server's compilers.
+     */
     boolean suspendsIdleServer() {
-        return variant != Variant.WORST_START;
+        return variant != Variant.WORST_START && !needsSleepingServer();
+    }
+
+    /** Returns whether a profile that spins cannot be measured, because its server would have to be suspended. */
+    boolean needsSleepingServer() {
+        return variant == Variant.THREE_NODES || load.isCold();
+    }
+
+    /** Returns the server's further settings, as {@code name=value}. */
+    String[] settings() {
+        return variant == Variant.THREE_NODES ? new String[] {Settings.SEQUENCER_NODES.name() + "=3"} : new String[0];
     }
 
     /** Returns the transports that have a row. */
@@ -93,7 +112,12 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
     }
 
     String title() {
-        return name + ": " + load + (variant == Variant.ONE_CORE ? " on one core, " : ", ") + durability;
+        final String where = switch (variant) {
+            case PLAIN, WORST_START -> "";
+            case ONE_CORE -> " on one core";
+            case THREE_NODES -> " with three sequencer nodes";
+        };
+        return name + ": " + load + where + ", " + durability;
     }
 
     private static Job of(

@@ -5,6 +5,7 @@ import java.util.List;
 /** What the clients of a job do, as commands of {@link io.fencegate.benchmarks.peers.load.PeerLoad}. */
 enum JobLoad {
     CYCLE("lock, write, unlock", "open-cycles 1 %d", "cycle", 0, "contend"),
+    EVERYDAY("a cycle every 20 ms in new processes", "open-new-names %d", "new-names", 50, "check-new-names"),
     OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d", "cycle", 0, "contend"),
     ASYNC("writeAsync", "open 1 %d", "pipeline", 1000, "fence-pipeline"),
     THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),
@@ -47,6 +48,11 @@ enum JobLoad {
     /** Returns the command that shows afterwards that a stale writer, or a second holder, is refused. */
     String proof() {
         return proof;
+    }
+
+    /** Returns whether it is measured from the start of the processes, without a warm-up. */
+    boolean isCold() {
+        return this == EVERYDAY;
     }
 
     /** Returns the number of client processes. */

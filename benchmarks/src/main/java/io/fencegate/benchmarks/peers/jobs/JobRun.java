@@ -56,9 +56,9 @@ record JobRun(Run run, JobsSize size, Job job, List<FencegateServer> servers, Li
                 process.call(job.load().setUp(size.blocks().length()));
             }
         }
-        final List<WarmUp> warmUps = WarmUp.inTurns(subjects, size.warmUpMax(), run::isStopped, this::block);
-        final List<List<Sample>> samples = run.rounds(0, size.blocks().rounds())
-                .run(subjects, subject -> block(subject, size.blocks().blockNs()));
+        final List<WarmUp> warmUps = WarmUp.inTurns(subjects, size.warmUpMaxOf(job), run::isStopped, this::block);
+        final List<List<Sample>> samples =
+                run.rounds(0, size.blocks().rounds()).run(subjects, subject -> block(subject, size.blockNsOf(job)));
         final List<Result> results = new ArrayList<>();
         for (int i = 0; i < subjects.size(); i++) {
             subjects.get(i).load().call(job.load().proof());

@@ -68,9 +68,10 @@ public final class JobsBenchmark implements Benchmark {
         }
         final List<Transport> transports =
                 job.transports().stream().filter(size.transports()::contains).toList();
-        // Many idle clients of one transport would disturb the other's blocks.
+        // Many idle clients of one transport would disturb the other's blocks, and a shared server is not cold.
+        final boolean isApart = job.load().processes() > 1 || job.load().isCold();
         final List<List<Transport>> groups =
-                job.load().processes() > 1 ? transports.stream().map(List::of).toList() : List.of(transports);
+                isApart ? transports.stream().map(List::of).toList() : List.of(transports);
         for (final String profile : size.profiles()) {
             final String what = job.title() + "; " + profile;
             final String obstacle = transports.isEmpty() ? "it uses only " + job.transports() : obstacle(job, profile);
@@ -111,6 +112,9 @@ public final class JobsBenchmark implements Benchmark {
     }
 
     private static String obstacle(final Job job, final String profile) {
+        if (job.needsSleepingServer() && !profile.equals(Testbed.DEFAULT_PROFILE)) {
+            return "this profile would spin during the peers' blocks";
+        }
         if (job.variant() != Job.Variant.ONE_CORE) {
             return null;
         }
@@ -177,7 +181,7 @@ public final class JobsBenchmark implements Benchmark {
             final List<MeasuredSystem> subjects = new ArrayList<>();
             for (final Build build : builds) {
                 final FencegateServer server =
-                        testbed.startServer(build, profile, job.durability().isSynced());
+                        testbed.startServer(build, profile, job.durability().isSynced(), job.settings());
                 servers.add(server);
                 for (final Transport transport : transports) {
                     subjects.add(JobRun.startClients(

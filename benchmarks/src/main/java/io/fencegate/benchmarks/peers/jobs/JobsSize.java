@@ -26,7 +26,10 @@ public record JobsSize(
         int starts,
         Duration warmUpMax,
         List<Build> otherBuilds) {
-    private static final int WORST_OF = 10;
+    private static final int MANY_STARTS = 10;
+
+    /** With the default blocks, a cold start then has 600 cycles. */
+    private static final int COLD_BLOCK_FACTOR = 6;
 
     /** Freezes the lists. */
     public JobsSize {
@@ -59,6 +62,14 @@ public record JobsSize(
         if (starts > 0) {
             return starts;
         }
-        return job.variant() == Job.Variant.WORST_START ? WORST_OF : 1;
+        return job.variant() == Job.Variant.WORST_START || job.load().isCold() ? MANY_STARTS : 1;
+    }
+
+    Duration warmUpMaxOf(final Job job) {
+        return job.load().isCold() ? Duration.ZERO : warmUpMax;
+    }
+
+    long blockNsOf(final Job job) {
+        return blocks.blockNs() * (job.load().isCold() ? COLD_BLOCK_FACTOR : 1);
     }
 }

@@ -57,8 +57,8 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
         final List<Measure> rows = new ArrayList<>();
         final int rounds = size.blocks().rounds();
         for (final Transport transport : size.transports()) {
-            final LoadProcess load =
-                    JobRun.startClients(testbed, Build.own(installation), server, transport, 1).load();
+            final LoadProcess load = JobRun.startClients(testbed, Build.own(installation), server, transport, 1)
+                    .load();
             final List<Double> millis = new ArrayList<>();
             for (int round = -rounds; round < rounds && !run.isStopped(); round++) {
                 final long elapsedNs = firstWrite(load);
@@ -165,7 +165,8 @@ record OverheadJobs(Run run, JobsSize size, Installation installation) {
             return Measure.skipped("", what, IDLE_PERCENT, "stopped before the time was up");
         }
         // A server that hangs would be idle too.
-        firstWrite(JobRun.startClients(testbed, Build.own(installation), server, Transport.IPC, 1).load());
+        firstWrite(JobRun.startClients(testbed, Build.own(installation), server, Transport.IPC, 1)
+                .load());
         return Measure.value("", what, IDLE_PERCENT, new Figure("CPU", percent, "% of a core"));
     }
 

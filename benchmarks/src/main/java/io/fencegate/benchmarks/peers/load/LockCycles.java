@@ -19,7 +19,7 @@ final class LockCycles implements AutoCloseable {
     Block run(final long durationNs) throws Exception {
         final Block block = loop.run(durationNs);
         for (final Cycle cycle : cycles) {
-            cycle.payload.checkStored(cycle.client, cycle.resource);
+            cycle.checkStored();
         }
         return block;
     }
@@ -33,8 +33,8 @@ final class LockCycles implements AutoCloseable {
         }
     }
 
-    /** The work of one thread. */
-    private static final class Cycle implements ClosedLoop.Exchange {
+    /** The cycles on one resource. */
+    static final class Cycle implements ClosedLoop.Exchange {
         private final PeerClient client;
         private final String resource;
         private final Payload payload;
@@ -46,6 +46,10 @@ final class LockCycles implements AutoCloseable {
             this.resource = resource;
             this.payload = payload;
             lock = client.lock(resource);
+        }
+
+        void checkStored() throws Exception {
+            payload.checkStored(client, resource);
         }
 
         @Override

@@ -29,6 +29,9 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
  *   <li>{@code open-cycles THREADS LENGTH}: connects threads as {@code open-shared} does, each with a lock of its own
  *   <li>{@code cycle MILLIS}: one block in which those threads lock, write and unlock
+ *   <li>{@code open-new-names LENGTH}: connects one client
+ *   <li>{@code new-names MILLIS RATE}: one block in which it locks, writes and unlocks a new resource each time
+ *   <li>{@code check-new-names}: reads those resources, and then does as {@code contend}
  *   <li>{@code open-contender FILE}: connects to a lock that other processes, which share the file, want too
  *   <li>{@code hand-over MILLIS}: one block of acquire and release of that lock
  *   <li>{@code first-write LENGTH}: connects, opens a resource and writes, and responds with the nanoseconds
@@ -44,6 +47,7 @@ public final class PeerLoad {
     private ClosedLoop loop;
     private LockedPair locks;
     private LockCycles cycles;
+    private NewNameCycles newNames;
     private Contender contender;
     private LogLoad log;
     private int runs;
@@ -72,6 +76,7 @@ public final class PeerLoad {
             load.closeWriters();
             close(load.locks);
             close(load.cycles);
+            close(load.newNames);
             close(load.contender);
             close(load.log);
             peer.close();
@@ -100,6 +105,8 @@ public final class PeerLoad {
                         .toWords();
             case "lock" -> lock(millis(words[1])).toWords();
             case "cycle" -> cycles.run(millis(words[1])).toWords();
+            case "new-names" ->
+                newNames.run(millis(words[1]), Integer.parseInt(words[2])).toWords();
             case "hand-over" -> contender.run(millis(words[1])).toWords();
             case "first-write" -> Long.toString(firstWrite(Integer.parseInt(words[1])));
             case "read" -> Long.toString(log.read(Long.parseLong(words[1])));
@@ -123,11 +130,14 @@ public final class PeerLoad {
                 onlyWriter().fencePipeline(peer);
                 closeWriters();
             }
-            case "contend" -> {
-                if (locks == null) {
-                    locks = LockedPair.connect(peer, newName("lock"));
-                }
-                locks.load.contend();
+            case "contend" -> contend();
+            case "open-new-names" -> {
+                close(newNames);
+                newNames = new NewNameCycles(peer.connect(), Integer.parseInt(words[1]), newName("new"));
+            }
+            case "check-new-names" -> {
+                newNames.checkStored();
+                contend();
             }
             case "open-cycles" -> {
                 close(cycles);
@@ -144,6 +154,13 @@ public final class PeerLoad {
             case "fill" -> log.fill(Long.parseLong(words[1]));
             default -> throw new IOException("no such command: " + words[0]);
         }
+    }
+
+    private void contend() throws Exception {
+        if (locks == null) {
+            locks = LockedPair.connect(peer, newName("lock"));
+        }
+        locks.load.contend();
     }
 
     /** Returns a name that no other load of the same server uses. */

@@ -16,8 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
-/** {@code fencegate up --nodes 1} with a shipped profile, in its own process. One thread. */
+/** {@code fencegate up} with a shipped profile, in its own process. One thread. */
 public final class FencegateServer implements AutoCloseable {
     /** The server may be suspended while others are measured. */
     private static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
@@ -33,7 +34,7 @@ public final class FencegateServer implements AutoCloseable {
      *
      * @param launcher the command that stands for {@code fencegate}
      * @param isSynced whether writes and grants are on disk before their responses are sent
-     * @param settings further ones, as {@code name=value}
+     * @param settings further ones, as {@code name=value}; the sequencer has one node unless they say otherwise
      */
     public FencegateServer(
             final List<String> launcher,
@@ -45,7 +46,7 @@ public final class FencegateServer implements AutoCloseable {
         this.launcher = launcher;
         final String durability = isSynced ? "disk" : "process";
         final List<String> command = new ArrayList<>(launcher);
-        command.addAll(List.of("up", "--nodes=1", "--attached", "--profile=" + profile, "--dir=" + directory));
+        command.addAll(List.of("up", "--attached", "--profile=" + profile, "--dir=" + directory));
         Map.of(
                         Settings.JOURNAL_DURABILITY,
                         durability,
@@ -56,6 +57,9 @@ public final class FencegateServer implements AutoCloseable {
                         Settings.GATEWAY_UDP_RESPONSES,
                         udp.get(1))
                 .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
+        if (Stream.of(settings).noneMatch(setting -> setting.startsWith(Settings.SEQUENCER_NODES.name() + "="))) {
+            command.add("--nodes=1");
+        }
         for (final String setting : settings) {
             command.add("--set=" + setting);
         }
@@ -96,7 +100,7 @@ public final class FencegateServer implements AutoCloseable {
         final String gateway = transport == Transport.IPC
                 ? "ipc&aeron-dir=" + encode(endpoints.aeronDirectory())
                 : udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
-        return "fencegate://" + endpoints.sequencer().replaceFirst("^0=", "") + URL_TIMEOUTS + "&gateway=" + gateway;
+        return "fencegate://" + endpoints.sequencer().replaceAll("\\d=", "") + URL_TIMEOUTS + "&gateway=" + gateway;
     }
 
     private static String encode(final String path) {

@@ -157,7 +157,13 @@ class JobsBenchmarkTest {
     private static JobsSize size(final List<String> peers, final List<Build> others, final String... jobs) {
         final PeersSize blocks = new PeersSize(peers, List.of(), List.of(), List.of(), 64, 0, 1, 20_000_000, false);
         return new JobsSize(
-                List.of(jobs), List.of("laptop"), List.of(Transport.values()), blocks, 0, Duration.ofMillis(20), others);
+                List.of(jobs),
+                List.of("laptop"),
+                List.of(Transport.values()),
+                blocks,
+                0,
+                Duration.ofMillis(20),
+                others);
     }
 
     /** The peer takes 50 µs in each start. */

@@ -61,6 +61,24 @@ class JobLoadsTest {
     }
 
     @Test
+    void everyCycleOnANewNameCounts() throws Exception {
+        try (NewNameCycles cycles = new NewNameCycles(store, 64, "new")) {
+            assertEquals(3, cycles.run(3_000_000, 1000).exchanges());
+            assertEquals(3, store.releases);
+        }
+    }
+
+    @Test
+    void aNewNameWithoutItsRecordIsWrong() throws Exception {
+        try (NewNameCycles cycles = new NewNameCycles(store, 64, "new")) {
+            cycles.run(0, 1000);
+            cycles.checkStored();
+            store.records = 0;
+            assertWrong("the records are not the acknowledged writes", cycles::checkStored);
+        }
+    }
+
+    @Test
     void onlyACycleAfterAnotherHolderIsAHandOver() throws Exception {
         try (Contender first = contender();
                 Contender second = contender()) {
