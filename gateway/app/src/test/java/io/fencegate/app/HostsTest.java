@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The product as separate processes: in a container's shared memory, under other users, and through clock steps. */
 @Tag("full")
@@ -27,11 +29,12 @@ class HostsTest {
 
     private String classPath = System.getProperty("java.class.path");
 
-    @Test
-    void threeNodesAndTheirClientsFit64Megabytes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theNodesAndTheirClientsFit64Megabytes(final int nodes) throws Exception {
         assumeTrue(succeeds("unshare -m nsenter -V"), "SKIPPED: needs a mount namespace");
         final String mount = "mount -t tmpfs -o size=64m shm /dev/shm && exec \"$@\"";
-        try (Spawned up = start(List.of("unshare", "-m", "sh", "-c", mount, "sh"), "up")) {
+        try (Spawned up = start(List.of("unshare", "-m", "sh", "-c", mount, "sh"), "up", "--nodes=" + nodes)) {
             awaitReady(up);
             final List<String> inside = List.of("nsenter", "-m", "-t", Long.toString(up.pid()));
             write(inside);

@@ -121,7 +121,15 @@ public final class ConfigurationOptions {
             final boolean json,
             final Map<String, String> flags,
             final ToIntFunction<Configuration> command) {
-        final Configuration configuration = read(terminal, List.of(), flags);
+        return run(terminal, json, read(terminal, List.of(), flags), command);
+    }
+
+    /** Runs a command with a configuration, or only prints that with {@code --print-config}. */
+    public int run(
+            final Terminal terminal,
+            final boolean json,
+            final Configuration configuration,
+            final ToIntFunction<Configuration> command) {
         if (printOnly) {
             print(configuration, terminal, json);
             return ExitCode.DONE.code();

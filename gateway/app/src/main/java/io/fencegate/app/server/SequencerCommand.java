@@ -2,11 +2,13 @@ package io.fencegate.app.server;
 
 import io.fencegate.app.cli.NodeChoice;
 import io.fencegate.assembly.Deployment;
+import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -38,7 +40,10 @@ public final class SequencerCommand extends ServerCommand {
             description = "Run only node I, counting from 0 in sequencer.members." + NodeChoice.HELP)
     private NodeChoice node;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of sequencer nodes: 1, 3 or 5. Default: as many as the directory has, else 3.")
     private String nodes;
 
     public SequencerCommand(final Terminal terminal) {
@@ -48,6 +53,11 @@ public final class SequencerCommand extends ServerCommand {
     @Override
     protected Map<String, String> flags() {
         return nodes == null ? Map.of() : Map.of(Settings.SEQUENCER_NODES.name(), nodes);
+    }
+
+    @Override
+    protected Configuration withDefaults(final Configuration configuration, final Path directory) {
+        return SequencerSize.withDefault(configuration, directory, ClusterSize.THREE);
     }
 
     @Override

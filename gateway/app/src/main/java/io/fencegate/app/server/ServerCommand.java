@@ -20,6 +20,7 @@ import io.fencegate.assembly.process.ShutdownSignal;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.ControlGroup;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.slf4j.event.Level;
@@ -59,7 +60,13 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        return options.run(terminal, output.json(), flags(), this::execute);
+        final Configuration given = options.read(terminal, List.of(), flags());
+        return options.run(terminal, output.json(), withDefaults(given, options.directory(terminal)), this::execute);
+    }
+
+    /** Applies the defaults that depend on the command or on its data directory. */
+    protected Configuration withDefaults(final Configuration configuration, final Path directory) {
+        return configuration;
     }
 
     private int execute(final Configuration configuration) {

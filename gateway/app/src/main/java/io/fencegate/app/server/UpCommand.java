@@ -4,11 +4,13 @@ import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.proxy.ProxySettings;
 import io.fencegate.app.proxy.ProxyTarget;
 import io.fencegate.assembly.Deployment;
+import io.fencegate.assembly.config.ClusterSize;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,7 +39,10 @@ import picocli.CommandLine.Option;
                     + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost."
         })
 public final class UpCommand extends ServerCommand {
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of sequencer nodes: 1, 3 or 5. Default: as many as the directory has, else 1.")
     private String nodes;
 
     @Option(
@@ -78,6 +83,11 @@ public final class UpCommand extends ServerCommand {
             flags.put(Settings.GATEWAY_PARTITIONS.name(), partitions);
         }
         return flags;
+    }
+
+    @Override
+    protected Configuration withDefaults(final Configuration configuration, final Path directory) {
+        return SequencerSize.withDefault(configuration, directory, ClusterSize.ONE);
     }
 
     @Override

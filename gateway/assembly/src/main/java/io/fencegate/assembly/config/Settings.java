@@ -281,7 +281,8 @@ public final class Settings {
             "3",
             ClusterSize::read,
             "Number of sequencer nodes: 1, 3 or 5. Leases are granted while a majority is running."
-                    + " Not needed with sequencer.members.");
+                    + " Not needed with sequencer.members."
+                    + " If it is not set, a data directory keeps its number, and a new one of up gets 1.");
 
     public static final Setting<List<String>> SEQUENCER_MEMBERS = new Setting<>(
             "sequencer.members",

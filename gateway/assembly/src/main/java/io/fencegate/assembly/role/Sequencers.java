@@ -15,8 +15,6 @@ import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.assembly.threads.ThreadLayout;
 import io.fencegate.cluster.config.PortReservation;
-import io.fencegate.cluster.integrity.CorruptFileException;
-import io.fencegate.cluster.membership.Membership;
 import io.fencegate.codecs.wakeup.SequencerDirectory;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.IdleMode;
@@ -39,19 +37,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /**
@@ -97,7 +92,7 @@ public final class Sequencers {
                 .toList();
         SharedMemory.require(nodeDirectories);
         try {
-            requireSameNodes(directory, nodes);
+            SequencerSize.requireSame(directory, nodes);
             final List<SequencerConfig> configs =
                     configs(configuration, members, directory, aeronDirectory, keys, admission);
             final SequencerCluster cluster =
@@ -353,37 +348,6 @@ public final class Sequencers {
     private static MemberEndpoints member(final String endpoint) {
         final int colon = endpoint.lastIndexOf(':');
         return MemberEndpoints.of(endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
-    }
-
-    private static void requireSameNodes(final Path directory, final int nodes) {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            final List<Path> found = entries.filter(
-                            entry -> entry.getFileName().toString().matches("node\\d"))
-                    .toList();
-            // A damaged node's directory may have been moved away; the others know the cluster's size.
-            final int before = found.stream()
-                    .map(node -> Membership.read(node.resolve("cluster")))
-                    .filter(Objects::nonNull)
-                    .map(Membership::members)
-                    .findFirst()
-                    .orElse(found.size());
-            if (before != 0 && before != nodes) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        "the sequencer in this directory was created with a different number of nodes:" + " directory="
-                                + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
-                                + " or another --dir");
-            }
-        } catch (final CorruptFileException corrupt) {
-            throw new DamagedFileException(corrupt.file(), corrupt.reason());
-        } catch (final IOException unreadable) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot read the directory: dir=" + directory + " reason=" + unreadable.getMessage());
-        }
     }
 
     /** Halts the process when a node stops, and logs the nodes' progress. */

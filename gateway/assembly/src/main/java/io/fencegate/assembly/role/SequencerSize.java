@@ -1,0 +1,91 @@
+package io.fencegate.assembly.role;
+
+import io.fencegate.assembly.config.ClusterSize;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.Membership;
+import io.fencegate.sequencer.integrity.DamagedFileException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The number of nodes of a sequencer that runs in one process. It is fixed when the sequencer is created. */
+public final class SequencerSize {
+    private SequencerSize() {}
+
+    /**
+     * Returns the configuration with the number of nodes that a data directory has, unless the settings choose one.
+     *
+     * @param ofNew the number for a directory without a sequencer
+     */
+    public static Configuration withDefault(
+            final Configuration configuration, final Path directory, final ClusterSize ofNew) {
+        if (!configuration.origin(Settings.SEQUENCER_NODES).equals(Configuration.DEFAULT_ORIGIN)
+                || !configuration.get(Settings.SEQUENCER_MEMBERS).isEmpty()) {
+            return configuration;
+        }
+        final Path state = DataDirectory.sequencer(directory);
+        final int stored;
+        try {
+            stored = storedIn(state);
+        } catch (final DamagedFileException | UncheckedIOException | CommandException reportedByTheStart) {
+            return configuration;
+        }
+        if (stored == 0) {
+            return with(configuration, ofNew.count(), Configuration.DEFAULT_ORIGIN);
+        }
+        // Without its membership file, the last remaining node of three must not pass for a sequencer of one.
+        final boolean isValid = stored == 1 ? Files.isDirectory(state.resolve("node0")) : stored == 3 || stored == 5;
+        return isValid ? with(configuration, stored, "the data directory") : configuration;
+    }
+
+    private static Configuration with(final Configuration configuration, final int nodes, final String origin) {
+        return configuration.with(Map.of(Settings.SEQUENCER_NODES, Integer.toString(nodes)), origin);
+    }
+
+    /** Throws if a sequencer's directory has another number of nodes. */
+    static void requireSame(final Path directory, final int nodes) {
+        final int before = storedIn(directory);
+        if (before != 0 && before != nodes) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the sequencer in this directory was created with a different number of nodes: directory="
+                            + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
+                            + " or another --dir");
+        }
+    }
+
+    /** Returns 0 if there is no node. */
+    private static int storedIn(final Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return 0;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            final List<Path> found = entries.filter(
+                            entry -> entry.getFileName().toString().matches("node\\d"))
+                    .toList();
+            // A damaged node's directory may have been moved away; the others know the cluster's size.
+            return found.stream()
+                    .map(node -> Membership.read(node.resolve("cluster")))
+                    .filter(Objects::nonNull)
+                    .map(Membership::members)
+                    .findFirst()
+                    .orElse(found.size());
+        } catch (final CorruptFileException corrupt) {
+            throw new DamagedFileException(corrupt.file(), corrupt.reason());
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot read the directory: dir=" + directory + " reason=" + unreadable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.fencegate.assembly.role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.fencegate.assembly.config.ClusterSize;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.cluster.membership.Membership;
+import io.fencegate.sequencer.integrity.DamagedFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How many sequencer nodes {@code up} starts in a directory. */
+class SequencerSizeTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aNewDirectoryGetsOneUnlessTheSettingsSayOtherwise() {
+        assertEquals(1, start());
+        assertEquals(3, start("sequencer.nodes=3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "0, 3", "2, 3", "4, 5"})
+    void anyRemainingNodeKeepsTheCount(final int node, final int nodes) {
+        Membership.empty(node, nodes).write(clusterOf(node));
+
+        assertEquals(nodes, start());
+    }
+
+    @Test
+    void aSettingThatContradictsTheDirectoryIsRefused() {
+        Membership.empty(0, 3).write(clusterOf(0));
+
+        assertThrows(CommandException.class, () -> start("sequencer.nodes=1"));
+    }
+
+    @Test
+    void aRemainingNodeWithoutItsMembershipIsNotReplacedByAnEmptyOne() throws IOException {
+        Files.createDirectories(clusterOf(2));
+
+        assertThrows(CommandException.class, this::start);
+    }
+
+    @Test
+    void aDamagedMembershipIsReportedByTheStart() throws IOException {
+        Files.writeString(Files.createDirectories(clusterOf(0)).resolve(Membership.FILE_NAME), "damaged");
+
+        assertEquals(3, choose());
+        assertThrows(DamagedFileException.class, this::start);
+    }
+
+    private int start(final String... settings) {
+        final int nodes = choose(settings);
+        SequencerSize.requireSame(DataDirectory.sequencer(directory), nodes);
+        return nodes;
+    }
+
+    private int choose(final String... settings) {
+        final Configuration given = Configuration.of(Settings.own(), List.of(Source.texts("test", List.of(settings))));
+        return SequencerSize.withDefault(given, directory, ClusterSize.ONE)
+                .get(Settings.SEQUENCER_NODES)
+                .count();
+    }
+
+    private Path clusterOf(final int node) {
+        return DataDirectory.sequencer(directory).resolve("node" + node + "/cluster");
+    }
+}
