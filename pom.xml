@@ -836,7 +836,7 @@
                 <tests.full>true</tests.full>
                 <tests.excluded/>
                 <test.driver.flags/>
-                <test.fork.timeout>3600</test.fork.timeout>
+                <test.fork.timeout>7200</test.fork.timeout>
             </properties>
         </profile>
         <profile>

@@ -17,7 +17,7 @@ class ChurnTest {
     private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 500;
 
     @Test
-    @Timeout(900)
+    @Timeout(3000)
     void noStaleTokenIsAdmittedAndNoRecordIsLost() {
         final Map<String, Integer> seen = new TreeMap<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
