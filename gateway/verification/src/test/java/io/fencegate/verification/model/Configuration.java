@@ -59,7 +59,7 @@ final class Configuration {
                 + bounds.constants();
     }
 
-    private static String of(
+    static String of(
             final Durability durability, final Bounds bounds, final String broken, final List<Invariant> invariants) {
         return """
                 SPECIFICATION Spec
