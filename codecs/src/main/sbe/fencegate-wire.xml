@@ -307,6 +307,16 @@
         <data name="after" id="6" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
     </sbe:message>
 
+    <sbe:message name="OpenAndWrite" id="19" description="An Open with the token's first batch; gets OpenedAndWritten, or the response to an Open if the batch was not stored">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="token" id="2" type="int64" description="Token of the grant, positive"/>
+        <field name="clientId" id="3" type="int64" description="Client to which the grant was given"/>
+        <field name="seal" id="4" type="int64" description="Seal of the grant; 0 if the sequencer has no key"/>
+        <field name="offsetExpected" id="5" type="int64" description="The offset that the first record must get; -1: any"/>
+        <data name="resource" id="6" type="nameEncoding" description="Name of the resource"/>
+        <data name="records" id="7" type="payloadEncoding" description="The whole batch, packed as in an Append"/>
+    </sbe:message>
+
     <!-- gateway to client -->
 
     <sbe:message name="Welcome" id="20" description="The response to an accepted Hello">
@@ -464,6 +474,17 @@
     <sbe:message name="ReplayOffset" id="38" description="The offset of the next ReplayedRecord, for a Replay that asked for offsets">
         <field name="recordOffset" id="1" type="int64" description="Later records count up from it, until a deletion or the next ReplayOffset; -1: not known"/>
         <field name="isHistoryMissing" id="2" type="uint8" description="1 if the replay starts at the oldest retained record, and retention has removed earlier ones"/>
+    </sbe:message>
+
+    <sbe:message name="OpenedAndWritten" id="39" description="The fence of an OpenAndWrite is raised and its batch is stored; the session does not own the resource">
+        <field name="correlationId" id="1" type="int64" description="Of the request"/>
+        <field name="token" id="2" type="int64" description="Of the request"/>
+        <field name="sequenceLast" id="3" type="int64" description="Of the batch's last record"/>
+        <field name="generation" id="4" type="int64" description="Of the batch's last record"/>
+        <field name="position" id="5" type="int64" description="Of the batch's last record"/>
+        <field name="offsetBase" id="6" type="int64" description="The offset of the batch's first record"/>
+        <field name="handle" id="7" type="int32" description="The resource's handle"/>
+        <field name="runningCrc" id="8" type="uint32" description="As in Opened, after the batch"/>
     </sbe:message>
 
     <!-- client to sequencer -->

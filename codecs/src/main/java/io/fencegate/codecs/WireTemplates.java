@@ -9,6 +9,7 @@ import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.ListResourcesDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.OpenAndWriteDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.PinDecoder;
@@ -52,6 +53,7 @@ public final class WireTemplates {
     public static final int FETCH = FetchDecoder.TEMPLATE_ID;
 
     public static final int LIST_RESOURCES = ListResourcesDecoder.TEMPLATE_ID;
+    public static final int OPEN_AND_WRITE = OpenAndWriteDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

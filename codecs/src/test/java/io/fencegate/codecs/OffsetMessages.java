@@ -7,6 +7,8 @@ import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.FetchedEncoder;
 import io.fencegate.codecs.wire.LastRecordWithOffsetEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
+import io.fencegate.codecs.wire.OpenAndWriteEncoder;
+import io.fencegate.codecs.wire.OpenedAndWrittenEncoder;
 import io.fencegate.codecs.wire.OpenedWithOffsetsEncoder;
 import io.fencegate.codecs.wire.ResourcesEncoder;
 import io.fencegate.codecs.wire.TrimEncoder;
@@ -22,6 +24,35 @@ final class OffsetMessages {
         addRequests(messages);
         addSessionResponses(messages);
         addReadResponses(messages);
+        addOpenAndWrite(messages);
+    }
+
+    private static void addOpenAndWrite(final Map<String, MessageWriter> messages) {
+        messages.put(
+                "OpenAndWrite",
+                (buffer, header) -> new OpenAndWriteEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .correlationId(0x1102030405060708L)
+                        .token(0x1202030405060708L)
+                        .clientId(0x1302030405060708L)
+                        .seal(0x1402030405060708L)
+                        .offsetExpected(0x1502030405060708L)
+                        .resource("orders/é")
+                        .putRecords(PAYLOAD, 0, PAYLOAD.length)
+                        .encodedLength());
+        messages.put(
+                "OpenedAndWritten",
+                (buffer, header) -> new OpenedAndWrittenEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .correlationId(0x1102030405060708L)
+                        .token(0x1202030405060708L)
+                        .sequenceLast(0x1302030405060708L)
+                        .generation(0x1402030405060708L)
+                        .position(0x1502030405060708L)
+                        .offsetBase(0x1602030405060708L)
+                        .handle(0x170B0C0D)
+                        .runningCrc(0xF8F2F3F4L)
+                        .encodedLength());
     }
 
     private static void addRequests(final Map<String, MessageWriter> messages) {

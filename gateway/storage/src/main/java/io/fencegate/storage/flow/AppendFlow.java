@@ -94,6 +94,18 @@ final class AppendFlow {
         return true;
     }
 
+    /** Appends a batch of one part if it can be accepted now. Queues no response, and journals no refusal. */
+    boolean tryAppend(final Session session, final AppendRequest whole) {
+        final BatchHeader batch = whole.header();
+        if (decideHeader(session, whole) != Verdict.ACCEPTED
+                || decidePayloads(session, whole) != Verdict.ACCEPTED
+                || recorder.roomForBatch(batch.count(), batch.payloadLength()) != Recorder.Room.AVAILABLE) {
+            return false;
+        }
+        append(batch, whole.records());
+        return true;
+    }
+
     /** Applies the rules that need no payload. */
     private Verdict decideHeader(final Session session, final AppendRequest part) {
         final BatchHeader batch = part.header();
@@ -139,8 +151,17 @@ final class AppendFlow {
         return !part.isFirst() || pool.tryTake(session, nowNs) ? Recorder.Room.AVAILABLE : Recorder.Room.SOON;
     }
 
-    /** Checks each record as if it were the next write, so that a batch has the limits of a write. */
     private void checkPayloads(final Session session, final AppendRequest part, final boolean hasRoom) {
+        final Verdict verdict = decidePayloads(session, part);
+        if (verdict != Verdict.ACCEPTED) {
+            session.batch().refuse(verdict);
+        } else if (!hasRoom) {
+            session.batch().refuse(Verdict.STORAGE_FULL);
+        }
+    }
+
+    /** Checks each record as if it were the next write, so that a batch has the limits of a write. */
+    private Verdict decidePayloads(final Session session, final AppendRequest part) {
         final BatchHeader batch = part.header();
         final AppendRecords records = part.records();
         while (records.next()) {
@@ -149,13 +170,10 @@ final class AppendFlow {
             final Verdict verdict =
                     write.isDeletion() ? Verdict.CORRUPT_PAYLOAD : fences.checkWrite(session.number(), write, true);
             if (verdict != Verdict.ACCEPTED) {
-                session.batch().refuse(verdict);
-                return;
+                return verdict;
             }
         }
-        if (!hasRoom) {
-            session.batch().refuse(Verdict.STORAGE_FULL);
-        }
+        return Verdict.ACCEPTED;
     }
 
     /** Returns the buffer with all parts so far; null if the batch has only one, or can no longer be accepted. */
@@ -188,10 +206,17 @@ final class AppendFlow {
     }
 
     private void accept(final Answer response, final BatchHeader batch, final AppendRecords records) {
-        final long position = recorder.appendBatch(batch, records);
+        final long position = append(batch, records);
         if (isInReserve) {
             quota.onAccepted(batch);
         }
+        response.writeAccepted(Verdict.ACCEPTED, batch.handle(), batch.token(), batch.sequenceLast(), position);
+        response.record().set(record.generation(), position, record.locator());
+    }
+
+    /** Journals a batch and updates the fence table. Returns the last record's position. */
+    private long append(final BatchHeader batch, final AppendRecords records) {
+        final long position = recorder.appendBatch(batch, records);
         counters.accepted(batch.payloadLength());
         // The table keeps only the last record's location, but folds every checksum into its running CRC.
         record.set(recorder.generation(), position, recorder.lastLocator());
@@ -199,8 +224,7 @@ final class AppendFlow {
         for (long sequence = batch.sequence(); records.next(); sequence++) {
             fences.accepted(batch.handle(), batch.token(), sequence, records.payloadCrc(), record);
         }
-        response.writeAccepted(Verdict.ACCEPTED, batch.handle(), batch.token(), batch.sequenceLast(), position);
-        response.record().set(record.generation(), position, record.locator());
+        return position;
     }
 
     private static int lastPayloadCrc(final AppendRequest part) {

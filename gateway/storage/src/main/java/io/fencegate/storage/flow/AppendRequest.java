@@ -1,7 +1,9 @@
 package io.fencegate.storage.flow;
 
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.storage.session.BatchHeader;
 import org.agrona.DirectBuffer;
 
@@ -40,6 +42,23 @@ public final class AppendRequest {
         this.length = length;
         count = records.wrap(buffer, offset, length);
         return count > 0 && index >= 0 && count <= header.count() - index;
+    }
+
+    /**
+     * Makes this a token's whole first batch, whose handle is not known yet.
+     *
+     * @return false unless the buffer holds one or more whole records
+     */
+    public boolean tryWrapFirst(
+            final long token,
+            final long offsetExpected,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final int total = records.wrap(buffer, offset, length);
+        header.target(FenceTable.NO_HANDLE, token, 1, offsetExpected)
+                .content(total, records.bodiesLength(), RecordFlags.NONE);
+        return tryWrap(0, buffer, offset, length);
     }
 
     /** Returns whether the batch may need more room in the journal than the longest record does. */

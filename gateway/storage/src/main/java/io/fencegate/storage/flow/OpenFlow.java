@@ -78,11 +78,15 @@ final class OpenFlow {
         return verdict == Verdict.STALE_TOKEN || recorder.hasRoomForFence() ? verdict : Verdict.OVERLOADED;
     }
 
-    /** Raises the fence if the token is higher. The response waits until that fence, or a ceiling, is durable. */
-    void accept(final Session session, final Answer response, final long correlationId, final OpenRequest open) {
+    /**
+     * Raises the fence if the token is higher, and returns whether it was. The response waits until that fence, or a
+     * ceiling, is durable.
+     */
+    boolean accept(final Session session, final Answer response, final long correlationId, final OpenRequest open) {
         int handle = fences.find(open);
         final long fenceOffset;
-        if (handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle)) {
+        final boolean isHigher = handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle);
+        if (isHigher) {
             handle = fences.raise(open);
             issuer.onRaised(open.token(), open.seal());
             recorder.appendFenceRaised(handle, open, session.identity());
@@ -99,6 +103,7 @@ final class OpenFlow {
         final long awaited = recorder.offsetToAwait(open.token(), fenceOffset);
         response.open(correlationId, handle, open.token(), open.clientId(), awaited);
         response.bind(fences);
+        return isHigher;
     }
 
     /** Completes and journals a refusal. */

@@ -21,7 +21,7 @@ public enum RequestFilter {
     public boolean accepts(final int templateId) {
         return switch (templateId) {
             case WireTemplates.WRITE, WireTemplates.APPEND, WireTemplates.TRIM -> this == ALL;
-            case WireTemplates.OPEN -> this != NO_RECORD;
+            case WireTemplates.OPEN, WireTemplates.OPEN_AND_WRITE -> this != NO_RECORD;
             default -> true;
         };
     }

@@ -48,6 +48,15 @@ public interface RequestHandler {
     void onOpen(Session session, long correlationId, OpenRequest open);
 
     /**
+     * Handles an open that brings its token's first batch. By default it is refused as malformed. The caller must end
+     * its poll, because {@link GatewayRules#recordsMax()} may have fallen by more than one.
+     */
+    default void onOpenAndWrite(
+            final Session session, final long correlationId, final OpenRequest open, final AppendRequest batch) {
+        onMalformed(session, 0, WireTemplates.OPEN_AND_WRITE);
+    }
+
+    /**
      * Handles a write. If its payload is longer than any that can be accepted, the buffer holds only its first part.
      */
     void onWrite(Session session, WriteRequest write);

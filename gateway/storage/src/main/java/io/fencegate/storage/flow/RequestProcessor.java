@@ -34,6 +34,7 @@ final class RequestProcessor implements RequestHandler {
     private final OpenFlow opens;
     private final WriteCheck writes;
     private final AppendFlow appends;
+    private final FirstBatchFlow firstBatches;
     private final TrimFlow trims;
     private final Recorder recorder;
     private final RefusalAudit refusals;
@@ -54,6 +55,7 @@ final class RequestProcessor implements RequestHandler {
         opens = new OpenFlow(context, sessions, proof, refusals);
         writes = new WriteCheck(fences, sessions, opens);
         appends = new AppendFlow(context, writes, refusals, counters);
+        firstBatches = new FirstBatchFlow(context, appends, counters);
         trims = new TrimFlow(context, writes, refusals);
         recorder = context.recorder();
         numbers = new SessionNumbers(recorder.generation());
@@ -107,15 +109,33 @@ final class RequestProcessor implements RequestHandler {
 
     @Override
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
-        if (refusesBeforeHello(session, WireTemplates.OPEN)) {
-            return;
+        if (!refusesBeforeHello(session, WireTemplates.OPEN)) {
+            open(session, correlationId, open, null);
         }
+    }
+
+    @Override
+    public void onOpenAndWrite(
+            final Session session, final long correlationId, final OpenRequest open, final AppendRequest batch) {
+        if (!refusesBeforeHello(session, WireTemplates.OPEN_AND_WRITE)) {
+            FirstBatchFlow.describe(session, batch);
+            open(session, correlationId, open, batch);
+        }
+    }
+
+    /** {@code batch} is null for a plain open. */
+    private void open(
+            final Session session, final long correlationId, final OpenRequest open, final AppendRequest batch) {
         final ResponseQueue responses = session.answers();
         final Answer response = responses.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
         final Verdict verdict = refusal == null ? opens.decide(session, open) : refusal;
         if (verdict == Verdict.OPENED) {
-            opens.accept(session, response, correlationId, open);
+            final boolean isRaised = opens.accept(session, response, correlationId, open);
+            // A late copy of the request must not write after another open has reported that the batch is missing.
+            if (isRaised && batch != null) {
+                firstBatches.onFenceRaised(session, response, batch);
+            }
         } else {
             response.openRefused(verdict, correlationId, open.token());
             counters.count(verdict);

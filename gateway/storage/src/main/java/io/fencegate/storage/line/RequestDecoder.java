@@ -12,6 +12,7 @@ import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
+import io.fencegate.codecs.wire.OpenAndWriteDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
@@ -48,6 +49,7 @@ final class RequestDecoder {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final HelloDecoder hello = new HelloDecoder();
     private final OpenDecoder open = new OpenDecoder();
+    private final OpenAndWriteDecoder openAndWrite = new OpenAndWriteDecoder();
     private final CloseDecoder close = new CloseDecoder();
     private final PinDecoder pin = new PinDecoder();
     private final PendingWriteDecoder pending = new PendingWriteDecoder();
@@ -132,6 +134,12 @@ final class RequestDecoder {
             onOpen(session, buffer, body, bodyLength);
             opens = (opens + 1) % OPENS_PER_POLL_MAX;
             return opens == 0 ? Action.BREAK : Action.CONTINUE;
+        } else if (templateId == OpenAndWriteDecoder.TEMPLATE_ID) {
+            if (lengthSent == length && tryDecodeOpenAndWrite(buffer, body, bodyLength)) {
+                handler.onOpenAndWrite(session, openAndWrite.correlationId(), openRequest, appendRequest);
+                return Action.BREAK;
+            }
+            handler.onMalformed(session, 0, templateId);
         } else {
             onRequest(session, templateId, buffer, body, bodyLength, lengthSent - WireLimits.HEADER_LENGTH);
         }
@@ -224,6 +232,26 @@ final class RequestDecoder {
                 .target(append.handle(), append.token(), append.sequence(), append.offsetExpected())
                 .content(append.count(), append.length(), append.flags());
         return appendRequest.tryWrap(append.index(), buffer, body + blockLength + PAYLOAD_HEAD, recordsLength);
+    }
+
+    private boolean tryDecodeOpenAndWrite(final DirectBuffer buffer, final int body, final int bodyLength) {
+        final int blockLength = actingLength(OpenAndWriteDecoder.BLOCK_LENGTH);
+        if (header.blockLength() != blockLength || bodyLength < blockLength + NAME_HEAD) {
+            return false;
+        }
+        openAndWrite.wrap(buffer, body, blockLength, header.version());
+        final int name = body + blockLength + NAME_HEAD;
+        final int nameLength = openAndWrite.resourceLength();
+        final int records = name + nameLength + PAYLOAD_HEAD;
+        final int recordsLength = body + bodyLength - records;
+        if (recordsLength < 0 || recordsLength != buffer.getInt(name + nameLength, OpenAndWriteDecoder.BYTE_ORDER)) {
+            return false;
+        }
+        openRequest
+                .name(buffer, name, nameLength)
+                .grant(openAndWrite.token(), openAndWrite.clientId(), openAndWrite.seal());
+        return appendRequest.tryWrapFirst(
+                openAndWrite.token(), openAndWrite.offsetExpected(), buffer, records, recordsLength);
     }
 
     private void onTrim(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

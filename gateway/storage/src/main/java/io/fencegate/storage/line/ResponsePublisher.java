@@ -6,6 +6,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LastRecordEncoder;
 import io.fencegate.codecs.wire.LastRecordWithOffsetEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.OpenedAndWrittenEncoder;
 import io.fencegate.codecs.wire.OpenedEncoder;
 import io.fencegate.codecs.wire.OpenedWithOffsetsEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
@@ -40,6 +41,7 @@ final class ResponsePublisher implements Outlet {
     private final LastRecordEncoder lastRecord = new LastRecordEncoder();
     private final OpenedWithOffsetsEncoder openedWithOffsets = new OpenedWithOffsetsEncoder();
     private final LastRecordWithOffsetEncoder lastRecordWithOffset = new LastRecordWithOffsetEncoder();
+    private final OpenedAndWrittenEncoder openedAndWritten = new OpenedAndWrittenEncoder();
     private final TrimmedEncoder trimmed = new TrimmedEncoder();
     private final UnsafeBuffer fixed = new UnsafeBuffer(new byte[FIXED_LENGTH_MAX]);
     private final RecordView record = new RecordView();
@@ -86,6 +88,8 @@ final class ResponsePublisher implements Outlet {
                 return lastRecord(session, response, durablePosition);
             case OPENED:
                 return session.usesOffsets() && response.hasOffset() ? openedWithOffsets(response) : opened(response);
+            case OPENED_AND_WRITTEN:
+                return openedAndWritten(response);
             case TRIMMED:
                 return trimmed(response);
             case WELCOME:
@@ -202,6 +206,24 @@ final class ResponsePublisher implements Outlet {
                 .lastSequence(response.sequence())
                 .lastGeneration(response.record().generation())
                 .lastPosition(response.record().position())
+                .offsetBase(response.offset())
+                .handle(response.handle())
+                .runningCrc(response.crc() & 0xFFFF_FFFFL);
+        claim.commit();
+        return Result.SENT;
+    }
+
+    private Result openedAndWritten(final Answer response) {
+        if (!tryClaim(OpenedAndWrittenEncoder.BLOCK_LENGTH)) {
+            return Result.BLOCKED;
+        }
+        openedAndWritten
+                .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .sequenceLast(response.sequenceLast())
+                .generation(response.record().generation())
+                .position(response.record().position())
                 .offsetBase(response.offset())
                 .handle(response.handle())
                 .runningCrc(response.crc() & 0xFFFF_FFFFL);

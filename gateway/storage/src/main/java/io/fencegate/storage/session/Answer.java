@@ -52,6 +52,18 @@ public final class Answer {
         fenceOffsetNeeded = fenceOffset;
     }
 
+    /** Returns whether this response waits for no later offset of the fence log than the given one. */
+    public boolean isFenceDurable(final long fenceOffsetSynced) {
+        return fenceOffsetNeeded <= fenceOffsetSynced;
+    }
+
+    /** Adds to an open's response that its records have just been accepted. It now also waits for them. */
+    public void writtenWithOpen(final FenceTable fences) {
+        kind = AnswerKind.OPENED_AND_WRITTEN;
+        copyState(fences);
+        positionNeeded = record.position();
+    }
+
     /** Makes this the refusal of an open. It waits for nothing. */
     public void openRefused(final Verdict verdict, final long correlationId, final long token) {
         reset(AnswerKind.OPEN_REFUSED, verdict);

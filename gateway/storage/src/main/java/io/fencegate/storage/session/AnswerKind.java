@@ -17,5 +17,7 @@ public enum AnswerKind {
     /** A hello or a read was refused, or a message was malformed. */
     REQUEST_REFUSED,
     /** A trim was accepted or refused. */
-    TRIMMED
+    TRIMMED,
+    /** An open whose records were accepted with it. Like a write's, its verdict is final. */
+    OPENED_AND_WRITTEN
 }

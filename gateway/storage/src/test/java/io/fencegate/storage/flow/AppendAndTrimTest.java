@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The rules of batches and trims, without Aeron, a journal or a clock. */
-class AppendAndTrimTest implements Tally {
+class AppendAndTrimTest {
     private static final long T1 = Token.of(1, 1);
     private static final long T2 = Token.of(1, 2);
     private static final long ANY = WireLimits.NO_OFFSET;
@@ -40,15 +40,14 @@ class AppendAndTrimTest implements Tally {
     private final List<String> effects = new ArrayList<>();
     private final MemoryRecorder recorder = new MemoryRecorder(effects);
     private final OffHeapFenceTable fences = new OffHeapFenceTable(16, 1024, PAYLOAD_LENGTH_MAX, 1);
+    private final ListTally counters = new ListTally();
     private final ServingRules rules = new ServingRules(
             new RulesContext(fences, Sealer.none(), recorder, recorder, true),
             SessionLimits.DEFAULT,
             this::onResponse,
-            this);
-    private final List<Verdict> counted = new ArrayList<>();
+            counters);
     private Session alice;
     private Answer last;
-    private long payloadBytes;
 
     @BeforeEach
     void open() {
@@ -73,8 +72,8 @@ class AppendAndTrimTest implements Tally {
         assertEquals(3, fences.offsetNext(0));
         assertEquals(
                 PayloadCrc.fold(PayloadCrc.fold(PayloadCrc.fold(0, crc("a")), 0), crc("bcd")), fences.runningCrc(0));
-        assertEquals(List.of(Verdict.ACCEPTED), counted);
-        assertEquals(4, payloadBytes);
+        assertEquals(List.of(Verdict.ACCEPTED), counters.verdicts);
+        assertEquals(4, counters.payloadBytes);
     }
 
     @Test
@@ -353,7 +352,7 @@ class AppendAndTrimTest implements Tally {
         release(session);
         assertEquals(Verdict.OPENED, last.verdict());
         effects.clear();
-        counted.clear();
+        counters.verdicts.clear();
         return session;
     }
 
@@ -416,30 +415,5 @@ class AppendAndTrimTest implements Tally {
         effects.add(response.verdict() + " " + response.sequence());
         last = response;
         return Outlet.Result.SENT;
-    }
-
-    @Override
-    public void count(final Verdict verdict) {
-        counted.add(verdict);
-    }
-
-    @Override
-    public void accepted(final int payloadLength) {
-        payloadBytes += payloadLength;
-    }
-
-    @Override
-    public void sessions(final int count) {
-        // Only the duty cycle counts these.
-    }
-
-    @Override
-    public void countBackPressure() {
-        // Only the duty cycle counts these.
-    }
-
-    @Override
-    public void countBlocked() {
-        // Only the duty cycle counts these.
     }
 }

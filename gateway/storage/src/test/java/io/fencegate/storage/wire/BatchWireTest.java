@@ -53,6 +53,20 @@ class BatchWireTest {
     }
 
     @Test
+    void anOpenWithRecordsIsMalformedAtAnyOtherLength() {
+        try (WireClient alice = withOffsets(ALICE)) {
+            final int whole = alice.encodeOpenAndWrite("orders", T1, new byte[3]);
+            for (int length = WireLimits.HEADER_LENGTH; length <= whole + 8; length++) {
+                alice.send(length);
+                assertEquals(
+                        length == whole ? "OpenedWithOffsets" : "RequestRefused",
+                        alice.reply().name,
+                        "length=" + length);
+            }
+        }
+    }
+
+    @Test
     void aFetchCanLeaveOutThePayloadsOfChunksButNotTheirOffsets() {
         try (WireClient alice = withOffsets(ALICE);
                 FetchClient reader = new FetchClient(fixture.replaying(false))) {

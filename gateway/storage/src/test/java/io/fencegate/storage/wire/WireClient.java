@@ -16,6 +16,7 @@ import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.LoginEncoder;
 import io.fencegate.codecs.wire.LoginProofEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.OpenAndWriteEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.ReadByHandleEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
@@ -153,6 +154,23 @@ final class WireClient implements AutoCloseable {
                 .payloadCrc(payloadCrc & 0xFFFF_FFFFL)
                 .putPayload(payload, 0, payload.length);
         send(8 + write.encodedLength());
+    }
+
+    /** Encodes an open with one record, to be sent whole or cut short. Returns its length. */
+    int encodeOpenAndWrite(final String resource, final long token, final byte[] payload) {
+        final UnsafeBuffer view = new UnsafeBuffer(payload);
+        final UnsafeBuffer records = new UnsafeBuffer(new byte[AppendRecords.HEAD_LENGTH + payload.length]);
+        AppendRecords.put(records, 0, crc.compute(view, 0, payload.length), view, 0, payload.length);
+        return new OpenAndWriteEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(++correlationId)
+                .token(token)
+                .clientId(clientId)
+                .seal(0)
+                .offsetExpected(WireLimits.NO_OFFSET)
+                .resource(resource)
+                .putRecords(records, 0, records.capacity())
+                .limit();
     }
 
     void sendUseOffsets() {
