@@ -11,6 +11,9 @@ interface GatewayResponseHandler {
     /** {@code offsetBase} is {@code WriterSession.NO_OFFSETS} if the gateway reported none. */
     void onOpened(long correlationId, Opened opened, long offsetBase);
 
+    /** The arguments describe the resource after the write. */
+    void onOpenedAndWritten(long correlationId, Opened opened, long offsetBase);
+
     void onOpenRefused(long correlationId, Verdict verdict, long fenceToken, long fenceClientId, long proof);
 
     void onWriteAccepted(int handle, long token, long sequence, Verdict verdict, long generation, long position);

@@ -13,6 +13,7 @@ import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -61,6 +62,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private String lossReason = "";
     private boolean isCloseSupported = true;
     private boolean isPendingWriteSupported = true;
+    private boolean isOpenAndWriteSupported = true;
 
     private record Close(int handle, long token) {}
 
@@ -201,6 +203,23 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
             return 0;
         }
+        return onOpenSent(writer);
+    }
+
+    @Override
+    public boolean canWriteWithOpen(final int packedLength) {
+        return isOpenAndWriteSupported && isActive() && publisher.fitsWithOpen(packedLength);
+    }
+
+    @Override
+    public long offerOpenAndWrite(final WriterSession writer, final Batch batch) {
+        final boolean isSent = hasCapacity()
+                && flushCloses()
+                && onOffered(publisher.openAndWrite(correlationId + 1, writer.grant(), batch));
+        return isSent ? onOpenSent(writer) : 0;
+    }
+
+    private long onOpenSent(final WriterSession writer) {
         pending++;
         correlationId++;
         writerByOpen.put(correlationId, writer);
@@ -450,6 +469,17 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         @Override
+        public void onOpenedAndWritten(final long id, final Opened opened, final long offsetBase) {
+            onResponse();
+            final WriterSession writer = writerByOpen.remove(id);
+            if (writer == null || writer.grant().token() != opened.token()) {
+                lose("unexpected=OpenedAndWritten handle=" + opened.handle());
+            } else {
+                writer.onOpenedAndWritten(id, opened, offsetBase);
+            }
+        }
+
+        @Override
         public void onOpenRefused(
                 final long id,
                 final Verdict verdict,
@@ -531,6 +561,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
+            if (templateId == WireTemplates.OPEN_AND_WRITE && !writerByOpen.isEmpty()) {
+                onOpenAndWriteUnknown();
+                return;
+            }
             if (templateId == WireTemplates.PENDING_WRITE) {
                 isPendingWriteSupported = false;
                 return;
@@ -566,6 +600,15 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         @Override
         public void onUnreadable(final String details) {
             lose("unreadable=answer " + details);
+        }
+
+        /**
+         * An earlier release has refused the request without its ID. Responses keep their order, so it is the oldest
+         * pending open. A transient refusal makes its writer open again, now without the write.
+         */
+        private void onOpenAndWriteUnknown() {
+            isOpenAndWriteSupported = false;
+            onOpenRefused(Collections.min(writerByOpen.keySet()), Verdict.OVERLOADED, 0, 0, 0);
         }
 
         private boolean isOpening(final long token) {

@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.HelloEncoder;
 import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.OpenAndWriteEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
 import io.fencegate.codecs.wire.PendingWriteEncoder;
@@ -36,6 +37,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class RequestPublisher {
     private static final int PAYLOAD_LENGTH_OFFSET =
             WireLimits.WRITE_FIXED_LENGTH - PayloadEncodingEncoder.varDataEncodingOffset();
+    private static final int OPEN_AND_WRITE_FIXED_LENGTH_MAX = WireLimits.HEADER_LENGTH
+            + OpenAndWriteEncoder.BLOCK_LENGTH
+            + OpenAndWriteEncoder.resourceHeaderLength()
+            + ResourceName.LENGTH_MAX
+            + OpenAndWriteEncoder.recordsHeaderLength();
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
@@ -44,6 +50,7 @@ final class RequestPublisher {
     private final HelloEncoder hello = new HelloEncoder();
     private final IdentifyEncoder identify = new IdentifyEncoder();
     private final OpenEncoder open = new OpenEncoder();
+    private final OpenAndWriteEncoder openAndWrite = new OpenAndWriteEncoder();
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
     private final CloseEncoder close = new CloseEncoder();
@@ -93,6 +100,28 @@ final class RequestPublisher {
                 .seal(grant.seal())
                 .putResource(name, 0, nameLength);
         return offer(open.encodedLength());
+    }
+
+    /** Returns whether packed records of this length fit an {@code OpenAndWrite}, whatever the name. */
+    boolean fitsWithOpen(final int packedLength) {
+        return OPEN_AND_WRITE_FIXED_LENGTH_MAX + packedLength
+                <= Math.min(WireLimits.MESSAGE_LENGTH_MAX, publication.maxMessageLength());
+    }
+
+    long openAndWrite(final long correlationId, final Grant grant, final Batch batch) {
+        final int nameLength = ResourceName.encode(grant.resource(), name, 0);
+        openAndWrite
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .token(grant.token())
+                .clientId(grant.clientId())
+                .seal(grant.seal())
+                .offsetExpected(batch.offsetExpected())
+                .putResource(name, 0, nameLength);
+        buffer.putInt(openAndWrite.limit(), batch.packedLength(), OpenAndWriteEncoder.BYTE_ORDER);
+        SchemaHistory.WIRE.stamp(buffer);
+        final int fixedLength = openAndWrite.limit() + OpenAndWriteEncoder.recordsHeaderLength();
+        return publication.offer(buffer, 0, fixedLength, batch.packed(), 0, batch.packedLength(), null);
     }
 
     /** Describes the oldest unsent write, or the first record if that is a batch. */

@@ -10,6 +10,7 @@ import io.fencegate.codecs.wire.LastRecordDecoder;
 import io.fencegate.codecs.wire.LastRecordWithOffsetDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.OpenRefusedDecoder;
+import io.fencegate.codecs.wire.OpenedAndWrittenDecoder;
 import io.fencegate.codecs.wire.OpenedDecoder;
 import io.fencegate.codecs.wire.OpenedWithOffsetsDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
@@ -31,6 +32,7 @@ final class ResponseDecoder implements FragmentHandler {
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final OpenedDecoder opened = new OpenedDecoder();
     private final OpenedWithOffsetsDecoder openedWithOffsets = new OpenedWithOffsetsDecoder();
+    private final OpenedAndWrittenDecoder written = new OpenedAndWrittenDecoder();
     private final OpenRefusedDecoder openRefused = new OpenRefusedDecoder();
 
     private final WriteRefusedDecoder refused = new WriteRefusedDecoder();
@@ -81,6 +83,8 @@ final class ResponseDecoder implements FragmentHandler {
                 return onOpened(buffer, body);
             case OpenedWithOffsetsDecoder.TEMPLATE_ID:
                 return onOpenedWithOffsets(buffer, body);
+            case OpenedAndWrittenDecoder.TEMPLATE_ID:
+                return onOpenedAndWritten(buffer, body);
             case OpenRefusedDecoder.TEMPLATE_ID:
                 return onOpenRefused(buffer, body);
             case LastRecordDecoder.TEMPLATE_ID:
@@ -190,6 +194,27 @@ final class ResponseDecoder implements FragmentHandler {
                 openedWithOffsets.lastGeneration(),
                 openedWithOffsets.lastPosition());
         handler.onOpened(openedWithOffsets.correlationId(), found, openedWithOffsets.offsetBase());
+        return true;
+    }
+
+    private boolean onOpenedAndWritten(final DirectBuffer buffer, final int body) {
+        if (isShorterThan(OpenedAndWrittenDecoder.BLOCK_LENGTH)) {
+            return false;
+        }
+        written.wrap(buffer, body, header.blockLength(), header.version());
+        if (written.offsetBase() < 0 || written.sequenceLast() <= 0) {
+            return false;
+        }
+        final Opened found = new Opened(
+                written.handle(),
+                written.token(),
+                written.sequenceLast(),
+                (int) written.runningCrc(),
+                written.token(),
+                written.sequenceLast(),
+                written.generation(),
+                written.position());
+        handler.onOpenedAndWritten(written.correlationId(), found, written.offsetBase());
         return true;
     }
 

@@ -274,6 +274,12 @@ class ResponseDecoderTest {
         }
 
         @Override
+        public void onOpenedAndWritten(final long id, final Opened found, final long offsetBase) {
+            told.add("written");
+            onOpened(id, found, offsetBase);
+        }
+
+        @Override
         public void onTrimmed(
                 final long id,
                 final Verdict verdict,

@@ -39,10 +39,11 @@ final class OpenValidator {
      * @param window has the writes that may have been accepted in between
      */
     OpenJudgement validate(final Opened before, final Opened found, final WriteWindow window) {
-        if (before == null) {
+        // A write that was queued before the first open has the sequence 1, so the token must have no other records.
+        if (before == null && window.unsettled() == 0 && window.doubtful() == 0) {
             return OpenJudgement.CONSISTENT;
         }
-        if (found.sequenceLast() < sequenceAcknowledged || isOlder(found, before)) {
+        if (found.sequenceLast() < sequenceAcknowledged || before != null && isOlder(found, before)) {
             return OpenJudgement.ACKNOWLEDGED_LOST;
         }
         int crc = crcAcknowledged;

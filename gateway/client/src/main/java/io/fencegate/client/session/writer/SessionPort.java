@@ -30,6 +30,16 @@ public interface SessionPort {
      */
     long offerOpen(WriterSession writer);
 
+    /** Returns whether {@link #offerOpenAndWrite} can carry a batch with this {@link Batch#packedLength()}. */
+    default boolean canWriteWithOpen(final int packedLength) {
+        return false;
+    }
+
+    /** Like {@link #offerOpen}, but with the first records of the writer's token. */
+    default long offerOpenAndWrite(final WriterSession writer, final Batch batch) {
+        return 0;
+    }
+
     /** Sends a write, and returns false if nothing was sent. {@code payloadCrc} is the payload's CRC32C. */
     boolean offerWrite(
             int handle, long token, long sequence, int payloadCrc, DirectBuffer buffer, int offset, int length);

@@ -1,5 +1,6 @@
 package io.fencegate.client.session.writer;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
@@ -275,11 +276,11 @@ public final class WriteWindow {
      *
      * @param offsets the offsets as they were before the open, which describes the state after any deletion among them
      */
-    void reconcile(final Opened found, final Offsets offsets) {
+    void reconcile(final Opened found, final Offsets offsets, final Verdict acceptance) {
         while (inFlight() > 0 && unsettledLastSequence() <= found.sequenceLast()) {
             final boolean isLast =
                     found.lastToken() == found.token() && found.lastSequence() == unsettledLastSequence();
-            accept(Verdict.DUPLICATE, isLast ? found.lastGeneration() : 0, isLast ? found.lastPosition() : 0, offsets);
+            accept(acceptance, isLast ? found.lastGeneration() : 0, isLast ? found.lastPosition() : 0, offsets);
         }
         rewind();
         forgetAbandoned();
@@ -373,6 +374,19 @@ public final class WriteWindow {
     /** {@return the oldest unsent entry's request, or null for a plain write or a deletion} */
     public Request unsentRequest() {
         return requestAt(sent);
+    }
+
+    /** Returns the oldest unsent entry as a batch, or null if it is a trim, a deletion or a snapshot's chunk. */
+    Batch unsentAsBatch() {
+        if (unsentRequest() != null) {
+            return unsentRequest() instanceof Batch batch && batch.flags() == RecordFlags.NONE ? batch : null;
+        }
+        if (PayloadCrc.isDeletion(unsentCrc(), unsentLength())) {
+            return null;
+        }
+        final Batch single = new Batch();
+        single.add(payloads(), unsentOffset(), unsentLength());
+        return single;
     }
 
     int unsettledCrc() {

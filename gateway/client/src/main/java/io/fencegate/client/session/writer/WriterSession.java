@@ -53,6 +53,9 @@ public final class WriterSession {
     /** Null until the first trim. */
     private TrimTracker trims;
 
+    /** Null unless a write may be queued before the first open. */
+    private FirstWrite firstWrite;
+
     private GatewayIdentity openIdentity;
     private long sequenceNext = 1;
     private long openId;
@@ -117,6 +120,16 @@ public final class WriterSession {
         observer = callback;
     }
 
+    /** Lets a writer whose token is unused queue one write before its first open, which then carries it. */
+    public void allowWriteWithOpen() {
+        firstWrite = new FirstWrite();
+    }
+
+    private boolean acceptsOffers() {
+        return life.acceptsOffers(window)
+                || firstWrite != null && life.state() == WriterState.OPENING && sequenceNext == 1 && window.size() == 0;
+    }
+
     /**
      * Queues a copy of a write, and sends it unless earlier ones are still unsent.
      *
@@ -152,7 +165,7 @@ public final class WriterSession {
             if (batch.count() == 0) {
                 throw new IllegalArgumentException("a batch needs at least one record: resource=" + grant.resource());
             }
-            if (life.acceptsOffers(window) && batch.exceeds(port.batchPayloadLengthMax())) {
+            if (acceptsOffers() && batch.exceeds(port.batchPayloadLengthMax())) {
                 return OfferCode.TOO_LARGE;
             }
         } else if (trims == null) {
@@ -178,7 +191,10 @@ public final class WriterSession {
 
     /** Returns an {@link OfferCode}, or 0 if the window has a free entry. */
     private long prepareOffer(final SessionPort port, final int length) {
-        if (!life.acceptsOffers(window)) {
+        if (firstWrite != null && firstWrite.takeReopen()) {
+            askAgain();
+        }
+        if (!acceptsOffers()) {
             return life.state() == WriterState.CLOSED ? OfferCode.CLOSED : OfferCode.NOT_OPEN;
         }
         if (length > Math.min(port.payloadLengthMax(), window.payloadsLength())) {
@@ -263,7 +279,7 @@ public final class WriterSession {
             stop(StopReason.GATEWAY_WENT_BACK, null, 0, 0);
             return 1;
         }
-        final long correlationId = isBackingOff() ? 0 : port.offerOpen(this);
+        final long correlationId = isBackingOff() ? 0 : offerOpen(port);
         if (correlationId <= 0) {
             return 0;
         }
@@ -271,6 +287,10 @@ public final class WriterSession {
         openId = correlationId;
         sessionNumber = port.number();
         return 1;
+    }
+
+    private long offerOpen(final SessionPort port) {
+        return firstWrite == null ? port.offerOpen(this) : firstWrite.offerOpen(this, port);
     }
 
     private int send(final SessionPort port) {
@@ -480,21 +500,43 @@ public final class WriterSession {
      * @param offsetBase the resource's next offset minus {@code found.sequenceLast()}, or {@link #NO_OFFSETS}
      */
     public void onOpened(final long correlationId, final Opened found, final long offsetBase) {
-        if (!acceptOpenResponse(correlationId)) {
-            return;
+        if (acceptOpenResponse(correlationId)) {
+            onNotWritten();
+            validateOpen(found, offsetBase, Verdict.DUPLICATE);
+        }
+    }
+
+    /** Handles {@code OpenedAndWritten}. The arguments describe the resource after the write. */
+    public void onOpenedAndWritten(final long correlationId, final Opened found, final long offsetBase) {
+        if (firstWrite != null && acceptOpenResponse(correlationId)) {
+            firstWrite.onWritten();
+            validateOpen(found, offsetBase, Verdict.ACCEPTED);
+        }
+    }
+
+    private void onNotWritten() {
+        if (firstWrite != null) {
+            firstWrite.onNotWritten(window);
+        }
+    }
+
+    private void validateOpen(final Opened found, final long offsetBase, final Verdict acceptance) {
+        if (life.opened() == null) {
+            // A write that went with the first open has no earlier offsets to count from.
+            offsets.onOpened(offsetBase, found.sequenceLast());
         }
         final OpenJudgement result = validator.validate(life.opened(), found, window);
         life.onOpened(found, openIdentity, result == OpenJudgement.CONSISTENT);
         switch (result) {
             case ACKNOWLEDGED_LOST -> stop(StopReason.ACKNOWLEDGED_WRITES_LOST, Verdict.OPENED, 0, 0);
             case FOREIGN -> stop(StopReason.FOREIGN_WRITES, Verdict.OPENED, 0, 0);
-            default -> resume(found, offsetBase);
+            default -> resume(found, offsetBase, acceptance);
         }
     }
 
-    private void resume(final Opened found, final long offsetBase) {
+    private void resume(final Opened found, final long offsetBase, final Verdict acceptance) {
         final int unsettled = window.unsettled();
-        window.reconcile(found, offsets);
+        window.reconcile(found, offsets, acceptance);
         offsets.onOpened(offsetBase, found.sequenceLast());
         if (trims != null) {
             trims.onOpened(found, life.identity().generation(), offsets.areKnown());
@@ -521,6 +563,7 @@ public final class WriterSession {
         if (!acceptOpenResponse(correlationId)) {
             return;
         }
+        onNotWritten();
         final boolean isOurs = byClient == grant.clientId() && isCausedByLostOpen(refusal, openIdentity);
         if (isOurs || refusal == Verdict.RECOVERING || refusal == Verdict.OVERLOADED) {
             backOff();
@@ -738,7 +781,7 @@ public final class WriterSession {
 
     /** {@return whether the writer has stopped or is closed, and expects no more responses} */
     public boolean isOver() {
-        return !life.isActive() && window.inFlight() == 0 && responsesToSkip == 0;
+        return !life.isActive() && (window.inFlight() == 0 || life.opened() == null) && responsesToSkip == 0;
     }
 
     /** Uses a renewed grant, whose seal may be new, for later opens. The grant of another lease is ignored. */

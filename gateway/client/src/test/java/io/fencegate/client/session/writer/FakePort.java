@@ -14,6 +14,7 @@ final class FakePort implements SessionPort {
     long trimId;
     int payloadLengthMax = 100;
     boolean isFull;
+    boolean hasOpenAndWrite = true;
     Verdict refusal;
     GatewayIdentity identity = new GatewayIdentity(42, 1);
 
@@ -58,6 +59,17 @@ final class FakePort implements SessionPort {
             return 0;
         }
         sent.add("open");
+        return ++openId;
+    }
+
+    @Override
+    public boolean canWriteWithOpen(final int packedLength) {
+        return hasOpenAndWrite;
+    }
+
+    @Override
+    public long offerOpenAndWrite(final WriterSession writer, final Batch batch) {
+        sent.add("open with " + batch.count());
         return ++openId;
     }
 

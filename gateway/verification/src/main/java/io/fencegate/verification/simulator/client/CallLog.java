@@ -99,6 +99,11 @@ final class CallLog {
         onOpenEnded(writer, reply.verdict().name(), reply);
     }
 
+    /** Such a response reports the write, but not the state in which the open found the resource. */
+    void onOpenedAndWritten(final WriterSession writer) {
+        onOpenEnded(writer, Words.UNANSWERED, null);
+    }
+
     void onOpenRefused(final WriterSession writer, final Reply reply) {
         onOpenEnded(writer, reply.verdict().name(), reply);
     }

@@ -138,7 +138,7 @@ final class GatewayPort implements SessionPort {
                     useOffsets();
                 }
             }
-            case OPENED -> onOpened(reply);
+            case OPENED, OPENED_AND_WRITTEN -> onOpened(reply);
             case OPEN_REFUSED -> onOpenRefused(reply);
             case WRITE_ACCEPTED -> onWriteAccepted(reply);
             case WRITE_REFUSED -> onWriteRefused(reply);
@@ -169,20 +169,24 @@ final class GatewayPort implements SessionPort {
             lose("unexpected=Opened");
             return;
         }
-        calls.onOpened(writer, reply);
-        routes.computeIfAbsent(reply.handle(), key -> new HashMap<>()).put(reply.token(), writer);
-        writer.onOpened(
-                reply.correlationId(),
-                new Opened(
-                        reply.handle(),
-                        reply.token(),
-                        reply.sequenceLast(),
-                        reply.crc(),
-                        reply.lastToken(),
-                        reply.sequence(),
-                        reply.generation(),
-                        reply.position()),
-                reply.offset());
+        final Opened found = new Opened(
+                reply.handle(),
+                reply.token(),
+                reply.sequenceLast(),
+                reply.crc(),
+                reply.lastToken(),
+                reply.sequence(),
+                reply.generation(),
+                reply.position());
+        if (reply.kind() == AnswerKind.OPENED_AND_WRITTEN) {
+            context.counters().count(FaultKind.WRITTEN_WITH_OPEN);
+            calls.onOpenedAndWritten(writer);
+            writer.onOpenedAndWritten(reply.correlationId(), found, reply.offset());
+        } else {
+            calls.onOpened(writer, reply);
+            routes.computeIfAbsent(reply.handle(), key -> new HashMap<>()).put(reply.token(), writer);
+            writer.onOpened(reply.correlationId(), found, reply.offset());
+        }
     }
 
     private void onOpenRefused(final Reply reply) {
@@ -295,6 +299,35 @@ final class GatewayPort implements SessionPort {
         writerByOpen.put(correlationId, writer);
         calls.onOpenCalled(writer);
         send(Request.open(connection, correlationId, grant.clientId(), grant.resource(), grant.token(), grant.seal()));
+        return correlationId;
+    }
+
+    @Override
+    public boolean canWriteWithOpen(final int packedLength) {
+        // The response to a second copy of the request would deny what the first has stored.
+        return isActive && context.network().isOrdered();
+    }
+
+    @Override
+    public long offerOpenAndWrite(final WriterSession writer, final Batch batch) {
+        final Grant grant = writer.grant();
+        final byte[] packed = new byte[batch.packedLength()];
+        batch.packed().getBytes(0, packed);
+        writerByOpen.put(++correlationId, writer);
+        calls.onOpenCalled(writer);
+        send(new Request(
+                Request.Kind.OPEN_AND_WRITE,
+                connection,
+                correlationId,
+                grant.clientId(),
+                grant.resource(),
+                grant.token(),
+                grant.seal(),
+                0,
+                1,
+                0,
+                packed,
+                new Request.LogFields(batch.offsetExpected(), batch.length(), batch.count(), 0, 0)));
         return correlationId;
     }
 

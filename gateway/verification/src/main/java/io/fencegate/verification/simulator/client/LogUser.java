@@ -47,6 +47,7 @@ final class LogUser {
     private Trim trimDue;
     private long snapshotPrevious;
     private int snapshots;
+    private boolean isFirstWriteDue;
 
     /** The steps of a take-over. */
     private enum TakeOver {
@@ -89,6 +90,7 @@ final class LogUser {
             takeOver = TakeOver.MARKING;
             trimDue = new Trim(0);
         }
+        isFirstWriteDue = !isTakingOver() && !client.isPolling();
     }
 
     void onWriterClosed() {
@@ -119,6 +121,11 @@ final class LogUser {
             follow();
         }
         if (writer.life().state() == WriterState.OPENING) {
+            if (isFirstWriteDue) {
+                isFirstWriteDue = false;
+                writer.allowWriteWithOpen();
+                append(writer, gateway, 1 + random.below(BATCH_COUNT_MAX), Long.BYTES);
+            }
             return;
         }
         if (trimDue != null) {

@@ -79,6 +79,8 @@ public enum FaultKind {
     JOURNAL_REPEATED("journal accepted again in a new term"),
     /** A batch is sent in several messages. */
     BATCH_IN_PARTS("batch sent in parts"),
+    /** A batch is stored by the open that raises its fence. */
+    WRITTEN_WITH_OPEN("batch stored with its open"),
     /** A journal ends inside a batch after a kill or a loss of power. */
     BATCH_TORN("batch torn in a journal"),
     /** A conditional append finds another offset. */

@@ -184,7 +184,7 @@ public final class FrontEnd {
                 ? Reply.welcome(connection, answer, session, host.journalId(), host.generation())
                 : Reply.of(connection, answer, session);
         connection.replies().send(reply);
-        if (answer.kind() == AnswerKind.OPENED) {
+        if (answer.kind() == AnswerKind.OPENED || answer.kind() == AnswerKind.OPENED_AND_WRITTEN) {
             host.onOpened(answer);
         }
         return Outlet.Result.SENT;

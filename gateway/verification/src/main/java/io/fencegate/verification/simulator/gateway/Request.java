@@ -46,6 +46,8 @@ public record Request(
         HELLO,
         /** Opens a resource. */
         OPEN,
+        /** Opens a resource, with the first batch of its token. */
+        OPEN_AND_WRITE,
         /** Writes. */
         WRITE,
         /** Reads the last record. */
@@ -65,7 +67,7 @@ public record Request(
 
         /** {@return whether such a request may add records to the journal} */
         public boolean isAppending() {
-            return this == OPEN || this == WRITE || this == APPEND || this == TRIM;
+            return this == OPEN || this == OPEN_AND_WRITE || this == WRITE || this == APPEND || this == TRIM;
         }
     }
 

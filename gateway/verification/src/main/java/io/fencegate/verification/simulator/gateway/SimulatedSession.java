@@ -65,7 +65,8 @@ final class SimulatedSession implements SessionConnection {
             }
             requests.remove();
             count++;
-            if (request.kind() == Request.Kind.APPEND && append.isLongerThanRecord()) {
+            if (request.kind() == Request.Kind.OPEN_AND_WRITE
+                    || request.kind() == Request.Kind.APPEND && append.isLongerThanRecord()) {
                 break;
             }
         }
@@ -76,6 +77,7 @@ final class SimulatedSession implements SessionConnection {
         return switch (request.kind()) {
             case WRITE -> WireTemplates.WRITE;
             case OPEN -> WireTemplates.OPEN;
+            case OPEN_AND_WRITE -> WireTemplates.OPEN_AND_WRITE;
             case APPEND -> WireTemplates.APPEND;
             case TRIM -> WireTemplates.TRIM;
             default -> 0;
@@ -87,6 +89,11 @@ final class SimulatedSession implements SessionConnection {
         switch (request.kind()) {
             case HELLO -> handler.onHello(session, correlationId, request.clientId(), WireLimits.PROTOCOL_VERSION);
             case OPEN -> handler.onOpen(session, correlationId, openOf(request));
+            case OPEN_AND_WRITE -> {
+                final UnsafeBuffer records = new UnsafeBuffer(request.payload());
+                append.tryWrapFirst(request.token(), request.log().offset(), records, 0, records.capacity());
+                handler.onOpenAndWrite(session, correlationId, openOf(request), append);
+            }
             case WRITE -> {
                 write.header(request.handle(), request.token(), request.sequence(), request.payloadCrc())
                         .payload(new UnsafeBuffer(request.payload()), 0, request.payload().length);
