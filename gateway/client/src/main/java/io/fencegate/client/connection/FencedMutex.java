@@ -1,11 +1,18 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.session.writer.Batch;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -130,6 +137,82 @@ public final class FencedMutex {
      */
     public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(final Duration wait) {
         return locks.acquireAsync(request, TimeUnit.NANOSECONDS.convert(wait), this::handleOf, FencedMutex::discard);
+    }
+
+    /**
+     * Acquires the lock, appends one record and releases the lock. It waits as {@link #acquire()} does, but for two
+     * round trips in all instead of four. Earlier holders are fenced when it returns.
+     *
+     * <p>The release completes in the background. This connection's next acquire of the name and its close wait for
+     * it; another connection may still find the lock taken.
+     *
+     * @param payload the record
+     * @return the receipt
+     * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
+     * @throws io.fencegate.client.error.WriteUnansweredException on a timeout; the record may have been stored
+     * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
+     * @throws io.fencegate.client.error.FencegateException as from {@link #acquire()} or {@link HeldLock#write}
+     */
+    public Receipt write(final byte[] payload) throws InterruptedException {
+        if (Objects.requireNonNull(payload, "payload").length > WireLimits.PAYLOAD_LENGTH_MAX) {
+            throw tooLarge(Batch.of(List.of(payload)));
+        }
+        return locks.writeOnce(request, writer -> writer.write(payload));
+    }
+
+    /**
+     * Like {@link #write}, but only if the record gets the given offset. Repeating the call never stores it twice,
+     * unless the resource is deleted in between.
+     *
+     * @param nextOffset the offset that the record must get; 0 if the resource must have no record
+     * @param payload the record
+     * @return the receipt
+     * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     */
+    public Receipt writeIfNext(final long nextOffset, final byte[] payload) throws InterruptedException {
+        return writeAtomicIfNext(nextOffset, List.of(payload)).get(0);
+    }
+
+    /**
+     * Like {@link #write}, for several records that are stored all or none.
+     *
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total
+     * @return one receipt per record, in order
+     * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
+     */
+    public List<Receipt> writeAtomic(final List<byte[]> payloads) throws InterruptedException {
+        return writeBatch(Batch.of(payloads));
+    }
+
+    /**
+     * Like {@link #writeAtomic}, but only if the first record gets the given offset.
+     *
+     * @param nextOffset the offset that the first record must get
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total
+     * @return one receipt per record, in order
+     * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     */
+    public List<Receipt> writeAtomicIfNext(final long nextOffset, final List<byte[]> payloads)
+            throws InterruptedException {
+        return writeBatch(Batch.of(payloads).ifNext(nextOffset));
+    }
+
+    /** A batch that no gateway would accept does not wait for the lock. */
+    private List<Receipt> writeBatch(final Batch batch) throws InterruptedException {
+        if (batch.count() == 0) {
+            throw new IllegalArgumentException(
+                    "A batch needs at least one record: resource=" + NameText.printable(name()));
+        }
+        if (batch.exceeds(WireLimits.PAYLOAD_LENGTH_MAX)) {
+            throw tooLarge(batch);
+        }
+        return locks.writeOnce(request, writer -> writer.writeAtomic(batch));
+    }
+
+    private RefusedException tooLarge(final Batch batch) {
+        return new RefusedException(Verdict.TOO_LARGE, name(), 0, batch.excess(WireLimits.PAYLOAD_LENGTH_MAX));
     }
 
     private static void discard(final Object value) {

@@ -64,6 +64,11 @@ final class CallerPolling {
         return Futures.join(result);
     }
 
+    /** Runs one duty cycle, unless enough other threads are polling or the mutex is taken. */
+    void cycleOnce() {
+        tryPoll(wholeCycle, this, any -> true, POLL_MAX_NS);
+    }
+
     /** Runs duty cycles until a result is there, for at most {@code maxNs}. The caller then waits for it. */
     void cycleUntil(final CompletableFuture<?> result, final long maxNs) {
         cycleUntil(result, CompletableFuture::isDone, maxNs);

@@ -13,6 +13,8 @@ public final class LockRequest {
     private enum Kind {
         RENEWED,
         PLAIN,
+        /** A renewed lease for one write, which goes with the open. The application never sees the lock. */
+        SINGLE_WRITE,
         /** A plain lease that only its holder's unlock releases. */
         JOB
     }
@@ -56,6 +58,11 @@ public final class LockRequest {
     /** Returns a copy whose leases are not renewed, and outlive the connection. */
     public LockRequest forJob() {
         return copy(minimumHoldNs, Kind.JOB);
+    }
+
+    /** Returns a copy for one write that goes with the open, or this request if its options rule that out. */
+    LockRequest forSingleWrite() {
+        return kind == Kind.RENEWED && minimumHoldNs == 0 ? copy(0, Kind.SINGLE_WRITE) : this;
     }
 
     private LockRequest copy(final long minimumNs, final Kind copyKind) {
@@ -107,7 +114,11 @@ public final class LockRequest {
     }
 
     boolean isRenewed() {
-        return kind == Kind.RENEWED;
+        return kind == Kind.RENEWED || kind == Kind.SINGLE_WRITE;
+    }
+
+    boolean isSingleWrite() {
+        return kind == Kind.SINGLE_WRITE;
     }
 
     boolean isJob() {

@@ -193,6 +193,10 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         }
     }
 
+    boolean hasWaiter() {
+        return firstWaiter() != null;
+    }
+
     private Waiter firstWaiter() {
         while (first != null && first.isDone()) {
             first = others == null || others.isEmpty()

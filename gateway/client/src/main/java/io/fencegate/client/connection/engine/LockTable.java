@@ -244,6 +244,11 @@ public final class LockTable implements Task {
         return loop.locked(slots::size);
     }
 
+    /** Acquires a lock, writes once, and starts the release. */
+    public <T> T writeOnce(final LockRequest request, final Function<LockWriter, T> write) throws InterruptedException {
+        return new SingleWrite<>(loop, this, write).run(request);
+    }
+
     private Waiter enqueue(final LockRequest request, final long waitNs) {
         final Waiter waiter = new Waiter(request, waitNs > 0, Thread.currentThread());
         try {

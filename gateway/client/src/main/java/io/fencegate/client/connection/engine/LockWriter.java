@@ -110,6 +110,10 @@ public final class LockWriter implements Polled {
         session.observe(onChange);
     }
 
+    void allowWriteWithOpen() {
+        session.allowWriteWithOpen();
+    }
+
     public Receipt write(final byte[] payload) {
         return call(Objects.requireNonNull(payload, "payload"), Function.identity());
     }

@@ -379,7 +379,22 @@ public abstract class Tenure {
         grant = granted;
         openedNs = nowNs;
         isDisposed = false;
-        writes = loop.hasGateway() ? new LockWriter(loop, this, granted, slot) : null;
+        // Without a session the open goes first, so that an outage leaves no write in doubt.
+        final boolean isDeferred = loop.hasGateway()
+                && waiter.request.isSingleWrite()
+                && loop.client().gatewayLink(granted.resource()).session() != null;
+        writes = loop.hasGateway() && !isDeferred ? new LockWriter(loop, this, granted, slot) : null;
+    }
+
+    /** Returns the writer of a single write, and starts it if its open was deferred for that write. */
+    final LockWriter openForWrite() {
+        loop.checkGateway();
+        checkHeld();
+        if (writes == null) {
+            writes = new LockWriter(loop, this, grant, slot);
+            writes.allowWriteWithOpen();
+        }
+        return writes;
     }
 
     final boolean isOpen() {
@@ -473,7 +488,8 @@ public abstract class Tenure {
             lossListeners.remove();
         }
         notifyEnded();
-        if (!lossReason.equals(ClientLoop.CLOSED)) {
+        final boolean isNotable = !lossReason.equals(ClientLoop.CLOSED) && !waiter.request.isSingleWrite();
+        if (isNotable) {
             loop.log()
                     .post(
                             System.Logger.Level.WARNING,
@@ -484,7 +500,7 @@ public abstract class Tenure {
             notifyLost(waiter.request::notifyLost);
         }
         isLossReported = true;
-        if (!lossReason.equals(ClientLoop.CLOSED)) {
+        if (isNotable) {
             loop.observers().onLockLost(slot.name());
         }
     }

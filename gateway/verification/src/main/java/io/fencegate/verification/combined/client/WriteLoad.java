@@ -171,6 +171,9 @@ public final class WriteLoad implements AutoCloseable {
         final List<ResourceModel> resources = model.resources();
         final ResourceModel resource = resources.get(random.nextInt(1 + random.nextInt(resources.size())));
         final int count = random.nextInt(WRITES_PER_LOCK_MAX);
+        if (random.nextInt(3) == 0) {
+            writeInOneCall(resource);
+        }
         if (random.nextInt(4) == 0) {
             relyOnRelease(resource, count);
             return;
@@ -187,6 +190,17 @@ public final class WriteLoad implements AutoCloseable {
             if (random.nextInt(6) == 0) {
                 send(resource.add(held.token(), StoredRecord.DELETION), held::delete);
             }
+        }
+    }
+
+    private void writeInOneCall(final ResourceModel resource) throws InterruptedException {
+        final byte[] payload = nextPayload();
+        final Write write = resource.add(Write.ANY_TOKEN, StoredRecord.contentOf(payload));
+        try {
+            onAcknowledged(write, connection.mutex(resource.name()).write(payload));
+        } catch (final RefusedException | LockLostException notWritten) {
+            write.onAbsent();
+            throw notWritten;
         }
     }
 

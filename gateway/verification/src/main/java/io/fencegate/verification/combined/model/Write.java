@@ -2,6 +2,9 @@ package io.fencegate.verification.combined.model;
 
 /** A write or deletion that a client has sent, and what is known of its outcome. Thread-safe. */
 public final class Write {
+    /** The token of a write whose caller never sees it. Its content is unique. */
+    public static final long ANY_TOKEN = 0;
+
     private static final long IN_DOUBT = 0;
     private static final long ABSENT = -1;
 
@@ -62,12 +65,16 @@ public final class Write {
     }
 
     boolean matches(final StoredRecord record) {
-        return token == record.token() && content == record.content() && (isInDoubt() || position == record.position());
+        return isSentAs(record) && (isInDoubt() || position == record.position());
     }
 
     /** Like {@link #matches}, for a record whose position is unknown. */
     boolean mayBe(final StoredRecord record) {
-        return token == record.token() && content == record.content() && position != ABSENT;
+        return isSentAs(record) && position != ABSENT;
+    }
+
+    private boolean isSentAs(final StoredRecord record) {
+        return (token == ANY_TOKEN || token == record.token()) && content == record.content();
     }
 
     @Override

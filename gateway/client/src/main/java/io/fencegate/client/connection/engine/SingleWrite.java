@@ -1,0 +1,67 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.WriteUnansweredException;
+import java.util.function.Function;
+
+/**
+ * One call that acquires a lock, writes and releases in the background. Runs on the caller's thread.
+ *
+ * <p>The first attempt gets the lock before its fence is raised, and sends the write with the open. If it loses the lock
+ * with nothing written, an ordinary acquire follows, which heals a low token or throws the exact cause.
+ *
+ * @param <T> the result of the write
+ */
+final class SingleWrite<T> {
+    private final ClientLoop loop;
+    private final LockTable locks;
+    private final Function<LockWriter, T> write;
+
+    SingleWrite(final ClientLoop loop, final LockTable locks, final Function<LockWriter, T> write) {
+        this.loop = loop;
+        this.locks = locks;
+        this.write = write;
+    }
+
+    T run(final LockRequest request) throws InterruptedException {
+        loop.checkGateway();
+        final LockRequest single = request.forSingleWrite();
+        try {
+            return attempt(single);
+        } catch (final LockLostException unwritten) {
+            if (unwritten.getCause() instanceof GatewayWentBackException wentBack) {
+                // It is reported only once, so another attempt would hide it.
+                throw wentBack;
+            }
+            if (!single.isSingleWrite()) {
+                throw unwritten;
+            }
+        }
+        return attempt(request);
+    }
+
+    private T attempt(final LockRequest request) throws InterruptedException {
+        final Tenure tenure = locks.acquire(request, Long.MAX_VALUE);
+        try {
+            return write.apply(loop.locked(tenure, Tenure::openForWrite));
+        } catch (final WriteUnansweredException unanswered) {
+            throw WriteUnansweredException.ofEndedLock(unanswered);
+        } finally {
+            release(tenure);
+        }
+    }
+
+    /** Sends the release on this thread. Any later duty cycle takes its response, unless another thread waits for it. */
+    private void release(final Tenure tenure) {
+        loop.locked(tenure, tenure.latestHold(), Tenure::drop);
+        loop.callers().cycleOnce();
+        if (loop.locked(tenure, SingleWrite::needsLoop)) {
+            loop.wake();
+        }
+    }
+
+    private static boolean needsLoop(final Tenure tenure) {
+        return tenure.slot.hasWaiter() || !tenure.isReleasing() && !tenure.isDone();
+    }
+}
