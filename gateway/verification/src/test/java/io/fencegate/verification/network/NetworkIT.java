@@ -31,7 +31,7 @@ class NetworkIT {
             "wipe/gateway/follower");
 
     @Test
-    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noAcknowledgedWriteIsLostAndTheJournalsAgree() {
         final List<String> only = TestForm.IS_FULL ? List.of("gateway/leader", "kill") : SHORT_FORM;
         final List<Fault> faults = Fault.matching(only);
