@@ -24,7 +24,8 @@ final class JobOptions {
             split = ",",
             paramLabel = "JOB",
             description = "Measure whole jobs through the thread-safe API, against their goals: all, or some of cycle,"
-                    + " everyday, cycle-3, everyday-3, cycle-synced, async, async-synced, threads, threads-synced,"
+                    + " everyday, cycle-3, everyday-3, cycle-synced, single-call, cycle-replicated,"
+                    + " everyday-replicated, single-call-replicated, async, async-synced, threads, threads-synced,"
                     + " write, starts, paced, one-core, own-locks, contended, contended-synced, connect, cli, idle.")
     private List<String> jobs;
 
@@ -53,7 +54,7 @@ final class JobOptions {
             names = "--starts",
             paramLabel = "N",
             description = "With --jobs, how often the processes of a comparison are started (default: 1; 10 for the"
-                    + " jobs starts, everyday and everyday-3).")
+                    + " job starts and the everyday jobs).")
     private Integer starts;
 
     @Option(

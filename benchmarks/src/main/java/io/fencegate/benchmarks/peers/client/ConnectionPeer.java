@@ -10,6 +10,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.FencedLock;
+import io.fencegate.client.connection.FencedMutex;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.connection.address.LocalEndpoints;
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** Fencegate through its thread-safe API. */
@@ -103,7 +105,7 @@ public final class ConnectionPeer implements Peer {
 
         @Override
         public PeerLock lock(final String name) {
-            return new Locking(gate.lock(name));
+            return new Locking(gate.lock(name), gate.mutex(name));
         }
 
         @Override
@@ -163,10 +165,16 @@ public final class ConnectionPeer implements Peer {
 
     /** Unlike a bare lease, each acquire also raises the fence. */
     private static final class Locking implements PeerLock {
+        /** The library may be that of an earlier release. */
+        private static final boolean HAS_SINGLE_CALL = Stream.of(FencedMutex.class.getMethods())
+                .anyMatch(method -> method.getName().equals("write"));
+
+        private final FencedMutex mutex;
         private final FencedLock lock;
         private HeldLock held;
 
-        Locking(final FencedLock lock) {
+        Locking(final FencedLock lock, final FencedMutex mutex) {
+            this.mutex = mutex;
             this.lock = lock;
         }
 
@@ -189,6 +197,11 @@ public final class ConnectionPeer implements Peer {
         @Override
         public boolean write(final byte[] payload) {
             return held.write(payload).verdict().isSuccess();
+        }
+
+        @Override
+        public boolean writeOnce(final byte[] payload) throws Exception {
+            return HAS_SINGLE_CALL ? mutex.write(payload).verdict().isSuccess() : PeerLock.super.writeOnce(payload);
         }
 
         @Override

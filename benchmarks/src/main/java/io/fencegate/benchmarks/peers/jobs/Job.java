@@ -28,12 +28,16 @@ import java.util.function.ToDoubleFunction;
 record Job(String name, JobLoad load, DurabilityClass durability, Variant variant, List<Target> targets) {
     /** All of them, in the order of the table. A goal is for Fencegate's figure divided by the peer's. */
     static final List<Job> ALL = List.of(
-            of("cycle", JobLoad.CYCLE, PAGE_CACHE, p50(IPC, 1), p99(IPC, 2), p50(UDP, 1.2), p99(UDP, 2)),
+            of("cycle", JobLoad.CYCLE, PAGE_CACHE, p50(IPC, 0.4), p99(IPC, 2), p50(UDP, 1.2), p99(UDP, 2)),
             of("everyday", JobLoad.EVERYDAY, PAGE_CACHE, p50(IPC, 2), p50(UDP, 2)),
             new Job("cycle-3", JobLoad.CYCLE, PAGE_CACHE, Variant.THREE_NODES, List.of(p50(IPC, 3))),
             new Job("everyday-3", JobLoad.EVERYDAY, PAGE_CACHE, Variant.THREE_NODES, List.of(p50(IPC, 3))),
             of("cycle-synced", JobLoad.CYCLE, SYNCED, p50(IPC, 1.2), p50(UDP, 1.2)),
-            of("async", JobLoad.ASYNC, PAGE_CACHE, rate(IPC, 20), rate(UDP, 5)),
+            of("single-call", JobLoad.SINGLE_CALL, PAGE_CACHE, p50(IPC, 0.3), p50(UDP, 0.9)),
+            new Job("cycle-replicated", JobLoad.CYCLE, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.8))),
+            new Job("everyday-replicated", JobLoad.EVERYDAY, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.6))),
+            new Job("single-call-replicated", JobLoad.SINGLE_CALL, SYNCED, Variant.REPLICATED, List.of(p50(UDP, 0.5))),
+            of("async", JobLoad.ASYNC, PAGE_CACHE, rate(IPC, 15), rate(UDP, 8)),
             of("async-synced", JobLoad.ASYNC, SYNCED, rate(UDP, 3)),
             of("threads", JobLoad.THREADS, PAGE_CACHE, rate(UDP, 3)),
             of("threads-synced", JobLoad.THREADS, SYNCED, rate(UDP, 1.5)),
@@ -59,7 +63,9 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         /** Every server and client on the same core. */
         ONE_CORE,
         /** Three sequencer nodes in the server's process, instead of one. */
-        THREE_NODES
+        THREE_NODES,
+        /** Three sequencer nodes and three gateway members in the server's process, against a ZooKeeper ensemble. */
+        REPLICATED
     }
 
     /** The figure of a block that a row compares. */
@@ -98,12 +104,22 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
 
     /** Returns whether a profile that spins cannot be measured, because its server would have to be suspended. */
     boolean needsSleepingServer() {
-        return variant == Variant.THREE_NODES || load.isCold();
+        return variant == Variant.THREE_NODES || variant == Variant.REPLICATED || load.isCold();
     }
 
     /** Returns the server's further settings, as {@code name=value}. */
     String[] settings() {
-        return variant == Variant.THREE_NODES ? new String[] {Settings.SEQUENCER_NODES.name() + "=3"} : new String[0];
+        final String threeNodes = Settings.SEQUENCER_NODES.name() + "=3";
+        return switch (variant) {
+            case THREE_NODES -> new String[] {threeNodes};
+            case REPLICATED -> new String[] {threeNodes, Settings.GATEWAY_NODES.name() + "=3"};
+            default -> new String[0];
+        };
+    }
+
+    /** Returns the names of the peers that it is compared with. */
+    List<String> peers() {
+        return variant == Variant.REPLICATED ? List.of("zookeeper") : load.peers();
     }
 
     /** Returns the transports that have a row. */
@@ -116,6 +132,7 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
             case PLAIN, WORST_START -> "";
             case ONE_CORE -> " on one core";
             case THREE_NODES -> " with three sequencer nodes";
+            case REPLICATED -> " on three replicas";
         };
         return name + ": " + load + where + ", " + durability;
     }

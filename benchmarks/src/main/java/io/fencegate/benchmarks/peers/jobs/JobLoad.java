@@ -6,6 +6,12 @@ import java.util.List;
 enum JobLoad {
     CYCLE("lock, write, unlock", "open-cycles 1 %d", "cycle", 0, "contend"),
     EVERYDAY("a cycle every 20 ms in new processes", "open-new-names %d", "new-names", 50, "check-new-names"),
+    SINGLE_CALL(
+            "the single call on 1,000 names in turn",
+            "open-single-calls 1000 %d",
+            "single-calls",
+            0,
+            "check-single-calls"),
     OWN_LOCKS("lock, write, unlock by 64 threads", "open-cycles 64 %d", "cycle", 0, "contend"),
     ASYNC("writeAsync", "open 1 %d", "pipeline", 1000, "fence-pipeline"),
     THREADS("blocking writes of 16 threads", "open-shared 16 %d", "write", 0, "fence"),

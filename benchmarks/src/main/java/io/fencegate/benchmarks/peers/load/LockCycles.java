@@ -59,6 +59,14 @@ final class LockCycles implements AutoCloseable {
             lock.release();
             LockLoad.checkRises(token, tokenHighest);
             tokenHighest = token;
+            checkAccepted(isAccepted);
+        }
+
+        void exchangeInOneCall() throws Exception {
+            checkAccepted(lock.writeOnce(payload.next()));
+        }
+
+        private void checkAccepted(final boolean isAccepted) {
             if (!isAccepted) {
                 throw new WrongReplyException("the write of the lock's holder was refused: resource=" + resource);
             }

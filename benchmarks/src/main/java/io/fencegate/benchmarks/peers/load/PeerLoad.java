@@ -32,6 +32,9 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code open-new-names LENGTH}: connects one client
  *   <li>{@code new-names MILLIS RATE}: one block in which it locks, writes and unlocks a new resource each time
  *   <li>{@code check-new-names}: reads those resources, and then does as {@code contend}
+ *   <li>{@code open-single-calls NAMES LENGTH}: connects one client
+ *   <li>{@code single-calls MILLIS}: one block in which it locks, writes and unlocks those resources in turn
+ *   <li>{@code check-single-calls}: reads those resources, and then does as {@code contend}
  *   <li>{@code open-contender FILE}: connects to a lock that other processes, which share the file, want too
  *   <li>{@code hand-over MILLIS}: one block of acquire and release of that lock
  *   <li>{@code first-write LENGTH}: connects, opens a resource and writes, and responds with the nanoseconds
@@ -48,6 +51,7 @@ public final class PeerLoad {
     private LockedPair locks;
     private LockCycles cycles;
     private NewNameCycles newNames;
+    private SingleCalls singleCalls;
     private Contender contender;
     private LogLoad log;
     private int runs;
@@ -77,6 +81,7 @@ public final class PeerLoad {
             close(load.locks);
             close(load.cycles);
             close(load.newNames);
+            close(load.singleCalls);
             close(load.contender);
             close(load.log);
             peer.close();
@@ -107,6 +112,7 @@ public final class PeerLoad {
             case "cycle" -> cycles.run(millis(words[1])).toWords();
             case "new-names" ->
                 newNames.run(millis(words[1]), Integer.parseInt(words[2])).toWords();
+            case "single-calls" -> singleCalls.run(millis(words[1])).toWords();
             case "hand-over" -> contender.run(millis(words[1])).toWords();
             case "first-write" -> Long.toString(firstWrite(Integer.parseInt(words[1])));
             case "read" -> Long.toString(log.read(Long.parseLong(words[1])));
@@ -137,6 +143,15 @@ public final class PeerLoad {
             }
             case "check-new-names" -> {
                 newNames.checkStored();
+                contend();
+            }
+            case "open-single-calls" -> {
+                close(singleCalls);
+                singleCalls = new SingleCalls(
+                        peer.connect(), Integer.parseInt(words[1]), Integer.parseInt(words[2]), newName("single"));
+            }
+            case "check-single-calls" -> {
+                singleCalls.checkStored();
                 contend();
             }
             case "open-cycles" -> {

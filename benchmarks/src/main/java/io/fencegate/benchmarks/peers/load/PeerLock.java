@@ -15,6 +15,14 @@ public interface PeerLock extends AutoCloseable {
         throw new UnsupportedOperationException("this peer's adapter has no writes under a lock");
     }
 
+    /** Acquires, writes and releases, in one call if the library has one. Returns whether the write was accepted. */
+    default boolean writeOnce(final byte[] payload) throws Exception {
+        acquire();
+        final boolean isAccepted = write(payload);
+        release();
+        return isAccepted;
+    }
+
     /** Releases the lock, and throws if it was lost. */
     void release() throws Exception;
 

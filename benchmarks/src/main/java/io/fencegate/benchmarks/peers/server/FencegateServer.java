@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.peers.server;
 
+import io.aeron.CommonContext;
+import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.benchmarks.local.FreeEndpoints;
@@ -47,17 +49,18 @@ public final class FencegateServer implements AutoCloseable {
         final String durability = isSynced ? "disk" : "process";
         final List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("up", "--attached", "--profile=" + profile, "--dir=" + directory));
-        Map.of(
-                        Settings.JOURNAL_DURABILITY,
-                        durability,
-                        Settings.SEQUENCER_DURABILITY,
-                        durability,
-                        Settings.GATEWAY_UDP_REQUESTS,
-                        udp.get(0),
-                        Settings.GATEWAY_UDP_RESPONSES,
-                        udp.get(1))
-                .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
-        if (Stream.of(settings).noneMatch(setting -> setting.startsWith(Settings.SEQUENCER_NODES.name() + "="))) {
+        command.add("--set=" + Settings.SEQUENCER_DURABILITY.name() + "=" + durability);
+        if (!has(settings, Settings.GATEWAY_NODES)) {
+            Map.of(
+                            Settings.JOURNAL_DURABILITY,
+                            durability,
+                            Settings.GATEWAY_UDP_REQUESTS,
+                            udp.get(0),
+                            Settings.GATEWAY_UDP_RESPONSES,
+                            udp.get(1))
+                    .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
+        }
+        if (!has(settings, Settings.SEQUENCER_NODES)) {
             command.add("--nodes=1");
         }
         for (final String setting : settings) {
@@ -66,6 +69,10 @@ public final class FencegateServer implements AutoCloseable {
         endpointsFile = DataDirectory.endpointsFile(directory);
         spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
         process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
+    }
+
+    private static boolean has(final String[] settings, final Setting<?> wanted) {
+        return Stream.of(settings).anyMatch(setting -> setting.startsWith(wanted.name() + "="));
     }
 
     /** Starts {@code fencegate proxy} over IPC, with a directory for its log and one more JVM flag, and waits for it. */
@@ -99,8 +106,14 @@ public final class FencegateServer implements AutoCloseable {
         final LocalEndpoints endpoints = LocalEndpoints.read(directory());
         final String gateway = transport == Transport.IPC
                 ? "ipc&aeron-dir=" + encode(endpoints.aeronDirectory())
-                : udp.get(0) + "/" + udp.get(1).substring(udp.get(1).indexOf(':') + 1);
+                : urlForm(
+                        endpoints.gateway().startsWith(CommonContext.IPC_CHANNEL) ? udpChannel() : endpoints.gateway());
         return "fencegate://" + endpoints.sequencer().replaceAll("\\d=", "") + URL_TIMEOUTS + "&gateway=" + gateway;
+    }
+
+    /** Turns the UDP channel of a gateway, or those of its members, into a connection string's parameter. */
+    private static String urlForm(final String channels) {
+        return channels.replaceAll("aeron:udp\\?endpoint=([^|]+)\\|control=[^:]+:", "$1/");
     }
 
     private static String encode(final String path) {

@@ -79,6 +79,17 @@ class JobLoadsTest {
     }
 
     @Test
+    void aSingleCallWithoutItsRecordIsWrong() throws Exception {
+        try (SingleCalls calls = new SingleCalls(store, 1, 64, "single")) {
+            calls.run(0);
+            calls.checkStored();
+            assertEquals(store.records, store.releases);
+            store.records--;
+            assertWrong("the records are not the acknowledged writes", calls::checkStored);
+        }
+    }
+
+    @Test
     void onlyACycleAfterAnotherHolderIsAHandOver() throws Exception {
         try (Contender first = contender();
                 Contender second = contender()) {

@@ -4,9 +4,11 @@ import io.fencegate.benchmarks.peers.load.PeerLock;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -19,10 +21,16 @@ final class ZooKeeperLock implements PeerLock {
     private static final long TRY_MS = 300;
 
     private final Stat made = new Stat();
+    private final NotingDriver driver = new NotingDriver(made);
+    private final CuratorFramework curator;
+    private final String valuePath;
     private final InterProcessMutex mutex;
+    private boolean hasValue;
 
-    ZooKeeperLock(final CuratorFramework curator, final String path) {
-        mutex = new InterProcessMutex(curator, path, new NotingDriver(made));
+    ZooKeeperLock(final CuratorFramework curator, final String name) {
+        this.curator = curator;
+        valuePath = "/" + name;
+        mutex = new InterProcessMutex(curator, "/locks/" + name, driver);
     }
 
     @Override
@@ -47,6 +55,22 @@ final class ZooKeeperLock implements PeerLock {
         return OptionalLong.of(made.getCzxid());
     }
 
+    /** One transaction checks that the holder's node still exists, and stores the value. */
+    @Override
+    public boolean write(final byte[] payload) throws Exception {
+        final CuratorOp isHolder = curator.transactionOp().check().forPath(driver.node);
+        final CuratorOp store = hasValue
+                ? curator.transactionOp().setData().forPath(valuePath, payload)
+                : curator.transactionOp().create().forPath(valuePath, payload);
+        try {
+            curator.transaction().forOperations(isHolder, store);
+        } catch (final KeeperException.NoNodeException lost) {
+            return false;
+        }
+        hasValue = true;
+        return true;
+    }
+
     @Override
     public void release() throws Exception {
         mutex.release();
@@ -60,6 +84,7 @@ final class ZooKeeperLock implements PeerLock {
     /** Notes what the making of a node answers; else as Curator's own. */
     private static final class NotingDriver extends StandardLockInternalsDriver {
         private final Stat made;
+        private String node;
 
         NotingDriver(final Stat made) {
             this.made = made;
@@ -68,12 +93,13 @@ final class ZooKeeperLock implements PeerLock {
         @Override
         public String createsTheLock(final CuratorFramework client, final String path, final byte[] lockNodeBytes)
                 throws Exception {
-            return client.create()
+            node = client.create()
                     .storingStatIn(made)
                     .creatingParentContainersIfNeeded()
                     .withProtection()
                     .withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
                     .forPath(path, lockNodeBytes == null ? new byte[0] : lockNodeBytes);
+            return node;
         }
     }
 }

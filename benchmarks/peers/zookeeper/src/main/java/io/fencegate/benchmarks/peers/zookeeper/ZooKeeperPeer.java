@@ -137,7 +137,7 @@ public final class ZooKeeperPeer implements Peer {
 
         @Override
         public PeerLock lock(final String name) {
-            return new ZooKeeperLock(curator, "/locks/" + name);
+            return new ZooKeeperLock(curator, name);
         }
 
         @Override
