@@ -140,8 +140,8 @@ public final class FencedMutex {
     }
 
     /**
-     * Acquires the lock, appends one record and releases the lock. It waits as {@link #acquire()} does, but for two
-     * round trips in all instead of four. Earlier holders are fenced when it returns.
+     * Acquires the lock, appends one record and releases the lock. It waits as {@link #acquire()} does, but usually for
+     * two round trips in all instead of four. Earlier holders are fenced when it returns.
      *
      * <p>The release completes in the background. This connection's next acquire of the name and its close wait for
      * it; another connection may still find the lock taken.
@@ -149,7 +149,8 @@ public final class FencedMutex {
      * @param payload the record
      * @return the receipt
      * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
-     * @throws io.fencegate.client.error.WriteUnansweredException on a timeout; the record may have been stored
+     * @throws io.fencegate.client.error.WriteUnansweredException on a timeout; acquire the lock and read under it to
+     *     learn whether the record was stored
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
      * @throws io.fencegate.client.error.FencegateException as from {@link #acquire()} or {@link HeldLock#write}
      */

@@ -50,7 +50,10 @@ final class FirstBatchFlow {
         }
     }
 
-    /** Nobody may see a record whose fence can still be lost. A synced record follows its fence in the journal. */
+    /**
+     * Nobody may see a record before its fence, or a ceiling above it, is durable. A synced record follows its fence in
+     * the journal.
+     */
     private boolean isFenceDurableWithRecords(final Answer open) {
         return context.isDurableOnceSynced()
                 || open.isFenceDurable(context.synced().fenceOffsetSynced());

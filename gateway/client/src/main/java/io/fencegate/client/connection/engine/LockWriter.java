@@ -588,7 +588,10 @@ public final class LockWriter implements Polled {
         } else if (failure instanceof LockLostException) {
             tenure.onLossThrown();
         }
-        loop.observers().onWrite(resource(), false, write.offeredNs);
+        final boolean isRetried = failure instanceof LockLostException && tenure.waiter.request.isSingleWrite();
+        if (!isRetried) {
+            loop.observers().onWrite(resource(), false, write.offeredNs);
+        }
         // A wait for this result would describe the exception, which counts as the application seeing it.
         if (future == null) {
             write.completeExceptionally(failure);

@@ -52,8 +52,20 @@ final class SingleWrite<T> {
         }
     }
 
-    /** Sends the release on this thread. Any later duty cycle takes its response, unless another thread waits for it. */
+    /** A full heap must neither hide the write's outcome nor keep the lock, which the application cannot release. */
     private void release(final Tenure tenure) {
+        try {
+            sendRelease(tenure);
+        } catch (final Error error) {
+            tenure.waiter.hasFailedToRelease = true;
+            if (!Heap.isExhaustion(error)) {
+                throw error;
+            }
+        }
+    }
+
+    /** Sends the release on this thread. Any later duty cycle takes its response, unless another thread waits for it. */
+    private void sendRelease(final Tenure tenure) {
         loop.locked(tenure, tenure.latestHold(), Tenure::drop);
         loop.callers().cycleOnce();
         if (loop.locked(tenure, SingleWrite::needsLoop)) {

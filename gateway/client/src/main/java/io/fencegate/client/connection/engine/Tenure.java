@@ -351,7 +351,9 @@ public abstract class Tenure {
 
     /** Ends the tenure if nobody is left who could unlock it. */
     void endIfAbandoned() {
-        if (holds.isAbandoned()) {
+        if (waiter.hasFailedToRelease) {
+            drop(holds.latest());
+        } else if (holds.isAbandoned()) {
             lose(
                     owner() == null
                             ? "its HeldLock was garbage collected without being closed"
@@ -379,7 +381,7 @@ public abstract class Tenure {
         grant = granted;
         openedNs = nowNs;
         isDisposed = false;
-        // Without a session the open goes first, so that an outage leaves no write in doubt.
+        // Without a session the open goes first, so that a known outage leaves no write in doubt.
         final boolean isDeferred = loop.hasGateway()
                 && waiter.request.isSingleWrite()
                 && loop.client().gatewayLink(granted.resource()).session() != null;

@@ -30,6 +30,9 @@ final class Waiter extends CompletableFuture<Tenure> {
     /** Whether its caller has stopped polling before the result. Any thread may read it. */
     volatile boolean isAsleep;
 
+    /** Whether a full heap has kept a single write from giving up its hold. Any thread may set it. */
+    volatile boolean hasFailedToRelease;
+
     private long floorSeen;
 
     Waiter(final LockRequest request, final boolean mayWait, final Thread caller) {
