@@ -75,9 +75,18 @@ final class LogMutants {
             Mutant.replicated(
                     "a member applies a batch before the log has all of it",
                     "S9",
-                    1,
+                    138,
                     300,
-                    Patch.body("io.fencegate.replica.state.PartialBatch", "offer", "{ return $1; }")));
+                    Patch.body("io.fencegate.replica.state.PartialBatch", "offer", "{ return $1; }")),
+            Mutant.of(
+                    "a batch that came with its open is acknowledged before it is synced",
+                    "S3",
+                    184,
+                    300,
+                    Patch.after(
+                            "io.fencegate.storage.session.Answer",
+                            "writtenWithOpen",
+                            "{ positionNeeded = 0L; fenceOffsetNeeded = 0L; }")));
 
     private LogMutants() {}
 }

@@ -25,7 +25,7 @@ final class ReplicationMutants {
             Mutant.replicated(
                     "a rolled-back member ignores what its peers remember",
                     "S5",
-                    3,
+                    103,
                     300,
                     Patch.body("io.fencegate.cluster.rules.RollbackRule", "isRolledBack", "{ return false; }")),
             Mutant.replicated(
