@@ -51,6 +51,7 @@ public final class FencegateConnection implements AutoCloseable {
     private final Queries queries;
     private final SharedReads reads;
     private final Reachability reachability;
+    private final ClientWarmUp warmUp;
     private final boolean hasSequencer;
 
     private FencegateConnection(final ConnectionString url, final LockService service, final boolean waits) {
@@ -67,6 +68,7 @@ public final class FencegateConnection implements AutoCloseable {
         } else {
             loop.startInBackground();
         }
+        this.warmUp = new ClientWarmUp(loop);
     }
 
     /**
@@ -455,6 +457,7 @@ public final class FencegateConnection implements AutoCloseable {
     public void close() {
         participants.close();
         loop.close();
+        warmUp.awaitEnd();
         locks.throwUnseenFailure();
     }
 

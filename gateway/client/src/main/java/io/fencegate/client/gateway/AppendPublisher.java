@@ -1,6 +1,5 @@
 package io.fencegate.client.gateway;
 
-import io.aeron.ExclusivePublication;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
@@ -25,7 +24,7 @@ final class AppendPublisher {
     private final AppendEncoder append = new AppendEncoder();
     private final AppendRecords records = new AppendRecords();
     private final ExpandableArrayBuffer rest = new ExpandableArrayBuffer();
-    private final ExclusivePublication publication;
+    private final RequestStream publication;
     private final LongPredicate isSent;
     private final int partLengthMax;
     private int restStart;
@@ -33,7 +32,7 @@ final class AppendPublisher {
     private int index;
 
     /** {@code isSent} judges the result of each offer. */
-    AppendPublisher(final ExclusivePublication publication, final LongPredicate isSent) {
+    AppendPublisher(final RequestStream publication, final LongPredicate isSent) {
         this.publication = publication;
         this.isSent = isSent;
         partLengthMax = Math.min(WireLimits.MESSAGE_LENGTH_MAX, publication.maxMessageLength())
@@ -106,7 +105,7 @@ final class AppendPublisher {
     private boolean sendPart(final DirectBuffer packed, final int start, final int length, final int count) {
         append.index(index);
         fixed.putInt(RECORDS_LENGTH_OFFSET, length, AppendEncoder.BYTE_ORDER);
-        if (!isSent.test(publication.offer(fixed, 0, fixed.capacity(), packed, start, length, null))) {
+        if (!isSent.test(publication.offer(fixed, fixed.capacity(), packed, start, length))) {
             return false;
         }
         index += count;

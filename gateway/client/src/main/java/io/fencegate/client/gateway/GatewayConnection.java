@@ -10,7 +10,6 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.codecs.GatewayStreams;
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.function.Consumer;
@@ -22,7 +21,7 @@ import org.agrona.CloseHelper;
  *
  * <p>Used on the client's thread.
  */
-public final class GatewayConnection implements AutoCloseable {
+public final class GatewayConnection implements SessionChannel, AutoCloseable {
     private static final int FRAGMENT_LIMIT = 32;
 
     private final Aeron aeron;
@@ -111,7 +110,13 @@ public final class GatewayConnection implements AutoCloseable {
         return requests != null;
     }
 
-    int poll() {
+    @Override
+    public RequestStream takeRequests() {
+        return isAdded() ? new RequestStream.Published(requests) : null;
+    }
+
+    @Override
+    public int poll() {
         return poll(FRAGMENT_LIMIT);
     }
 
@@ -137,17 +142,13 @@ public final class GatewayConnection implements AutoCloseable {
         return requests;
     }
 
-    /** Returns the gateway's payload limit, or less if the publication's term is too short for it. */
-    int payloadLengthMax(final int gatewayMax) {
-        return Math.min(gatewayMax, requests.maxMessageLength() - WireLimits.WRITE_FIXED_LENGTH);
-    }
-
     /**
      * Checks the result of a publication's offer. Any failure but back pressure or a term rotation loses the
      * connection.
      *
      * @return whether the request was sent
      */
+    @Override
     public boolean isSent(final long position) {
         if (position > 0) {
             announceRequest(position);
@@ -172,6 +173,7 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Returns whether the publication is connected and no login is in progress. */
+    @Override
     public boolean canSend() {
         return requests.isConnected() && !login.isInProgress();
     }
@@ -181,11 +183,13 @@ public final class GatewayConnection implements AutoCloseable {
      *
      * @return whether to send the request again, once {@link #canSend()} is true
      */
+    @Override
     public boolean logsIn(final Verdict refusal) {
         return login.start(refusal);
     }
 
     /** Returns whether the response stream has ended: its image is gone, or its subscription is closed. */
+    @Override
     public boolean isEnded() {
         if (responses.imageCount() > 0) {
             hadImage = true;
@@ -230,7 +234,8 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Returns the driver of a UDP connection that has received a response; otherwise null. */
-    DriverAccess watchedDriver() {
+    @Override
+    public DriverAccess watchedDriver() {
         return isWatched ? driver : null;
     }
 }

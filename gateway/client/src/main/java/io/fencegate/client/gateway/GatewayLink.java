@@ -101,6 +101,15 @@ public final class GatewayLink implements AutoCloseable {
                 : new LeaderFinder(link, address, settings.clientId(), settings.label(), settings.times());
     }
 
+    /** Gives the unused link of a warm-up a session with a stand-in for the gateway, which stores nothing. */
+    public void useStandIn() {
+        if (sessionCount > 0 || finder != null) {
+            throw new IllegalStateException("The link to the gateway is in use.");
+        }
+        session = new GatewaySession(
+                (responses, onLost) -> new StandInGateway(responses), false, settings.clientId(), ++sessionCount, "");
+    }
+
     /** Starts a writer with a window of its own. It throws what {@link WriterSessions#add} throws. */
     public WriterSession open(final Grant grant, final WriteWindow window, final long writeTimeoutNs) {
         return add(new WriterSession(grant, window, settings.times(), writeTimeoutNs, JITTER));

@@ -41,7 +41,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private final long number;
     private final long clientId;
     private final String label;
-    private final GatewayConnection connection;
+    private final SessionChannel connection;
     private final boolean isMember;
     private RequestPublisher publisher;
     private AppendPublisher appends;
@@ -80,15 +80,27 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
      */
     public GatewaySession(
             final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number, final String label) {
+        this(
+                (responses, onLost) -> GatewayConnection.ofSession(aeron, gateway, responses, onLost),
+                gateway.isMember(),
+                clientId,
+                number,
+                label);
+    }
+
+    GatewaySession(
+            final SessionChannel.Factory channels,
+            final boolean isMember,
+            final long clientId,
+            final long number,
+            final String label) {
         this.label = label;
         this.isIdentifyDue = !label.isEmpty();
-        this.isMember = gateway.isMember();
+        this.isMember = isMember;
         this.number = number;
         this.clientId = clientId;
         final ResponseDecoder decoder = new ResponseDecoder(new ResponseHandler());
-        this.connection = GatewayConnection.ofSession(
-                aeron,
-                gateway,
+        this.connection = channels.open(
                 (buffer, offset, length, header) -> {
                     if (state != GatewaySessionState.LOST) {
                         decoder.onFragment(buffer, offset, length, header);
@@ -135,9 +147,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     private boolean isAdded() {
-        if (connection.isAdded()) {
-            publisher = new RequestPublisher(connection.requests());
-            appends = new AppendPublisher(connection.requests(), this::onOffered);
+        final RequestStream requests = connection.takeRequests();
+        if (requests != null) {
+            publisher = new RequestPublisher(requests);
+            appends = new AppendPublisher(requests, this::onOffered);
         }
         return publisher != null;
     }
@@ -442,7 +455,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final int pendingMax) {
             if (state == GatewaySessionState.GREETING && helloId == HELLO_CORRELATION_ID) {
                 identity = new GatewayIdentity(journalId, generation);
-                payloadLengthMax = connection.payloadLengthMax(payloadMax);
+                payloadLengthMax = Math.min(payloadMax, publisher.payloadLengthMax());
                 responsesPendingMax = pendingMax;
                 state = GatewaySessionState.ACTIVE;
             }

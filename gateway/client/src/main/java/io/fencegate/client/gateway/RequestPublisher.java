@@ -1,6 +1,5 @@
 package io.fencegate.client.gateway;
 
-import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.WriteWindow;
@@ -62,12 +61,17 @@ final class RequestPublisher {
     private final PendingWriteEncoder pendingWrite = new PendingWriteEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
     private final GoodbyeEncoder goodbye = new GoodbyeEncoder();
-    private final ExclusivePublication publication;
+    private final RequestStream publication;
 
-    RequestPublisher(final ExclusivePublication publication) {
+    RequestPublisher(final RequestStream publication) {
         this.publication = publication;
         write.wrapAndApplyHeader(writeFixed, 0, header);
         SchemaHistory.WIRE.stamp(writeFixed);
+    }
+
+    /** Returns the longest payload for which the publication's term is long enough. */
+    int payloadLengthMax() {
+        return publication.maxMessageLength() - WireLimits.WRITE_FIXED_LENGTH;
     }
 
     long hello(final long correlationId, final long clientId) {
@@ -121,7 +125,7 @@ final class RequestPublisher {
         buffer.putInt(openAndWrite.limit(), batch.packedLength(), OpenAndWriteEncoder.BYTE_ORDER);
         SchemaHistory.WIRE.stamp(buffer);
         final int fixedLength = openAndWrite.limit() + OpenAndWriteEncoder.recordsHeaderLength();
-        return publication.offer(buffer, 0, fixedLength, batch.packed(), 0, batch.packedLength(), null);
+        return publication.offer(buffer, fixedLength, batch.packed(), 0, batch.packedLength());
     }
 
     /** Describes the oldest unsent write, or the first record if that is a batch. */
@@ -179,7 +183,7 @@ final class RequestPublisher {
         }
         write.token(token).sequence(sequence).handle(handle).payloadCrc(Integer.toUnsignedLong(payloadCrc));
         writeFixed.putInt(PAYLOAD_LENGTH_OFFSET, length, ByteOrder.LITTLE_ENDIAN);
-        return publication.offer(writeFixed, 0, WireLimits.WRITE_FIXED_LENGTH, payload, offset, length, null);
+        return publication.offer(writeFixed, WireLimits.WRITE_FIXED_LENGTH, payload, offset, length);
     }
 
     /** Encodes a write that fits one frame directly in the term buffer. */
@@ -220,6 +224,6 @@ final class RequestPublisher {
 
     private long offer(final int bodyLength) {
         SchemaHistory.WIRE.stamp(buffer);
-        return publication.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+        return publication.offer(buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
     }
 }

@@ -28,7 +28,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Used on the client's thread.
  */
-public final class SequencerConnection implements CommandOutlet, AutoCloseable {
+public final class SequencerConnection implements SequencerChannel, CommandOutlet, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -101,6 +101,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     /** Receives responses and sends keep-alives, or connects. Takes the monotonic clock, and returns the work count. */
+    @Override
     public int poll(final long nowNs) {
         try {
             return cluster != null ? pollCluster(nowNs) : pollConnect(nowNs);
@@ -212,6 +213,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     /** Closes the session, which a later poll replaces after the backoff. Takes the monotonic clock. */
+    @Override
     public void drop(final long nowNs) {
         close();
         egressChannel.forget();
@@ -240,14 +242,16 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     /** Sends the offered commands at once, if the media driver is in this process. */
-    void flush() {
+    @Override
+    public void flush() {
         if (cluster != null && !isIpc) {
             driver.poll();
         }
     }
 
     /** Returns a signal that the grant of a queued acquire triggers, or null if there is none. */
-    ResponseSignal grantSignal() {
+    @Override
+    public ResponseSignal grantSignal() {
         return cluster == null || !hasResponse ? null : grants.attach(cluster, isIpc, egressSessionId);
     }
 
@@ -257,16 +261,19 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     /** Returns the number of sessions and leader changes so far. When it changes, pending commands must be resent. */
+    @Override
     public long epoch() {
         return epoch;
     }
 
     /** Whether there is a session with the cluster. */
+    @Override
     public boolean isConnected() {
         return cluster != null;
     }
 
     /** Returns the latest error, or null. */
+    @Override
     public Throwable lastError() {
         return lastError;
     }

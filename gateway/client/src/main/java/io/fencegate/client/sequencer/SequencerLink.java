@@ -39,8 +39,9 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     private final AeronLink link;
     private final IdentifyPublisher identify;
     private final LoginSupplier logins;
-    private final SequencerConnection connection;
+    private final SequencerConnection cluster;
     private final IpcRoute ipc;
+    private SequencerChannel connection;
     private boolean isStarted;
     private boolean isClosed;
 
@@ -67,7 +68,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         this.engine = new LeaseEngine(settings.clientId(), times, new RequestIds(seed), jitter, System.nanoTime());
         this.identify = new IdentifyPublisher(settings.clientId(), settings.label());
         this.logins = new LoginSupplier(settings.login(), LoginPlace.SEQUENCER);
-        this.connection = new SequencerConnection(
+        this.cluster = new SequencerConnection(
                 link,
                 settings.ingressEndpoints(),
                 settings.egressChannel(),
@@ -75,10 +76,19 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                 times.newRetryTimer(),
                 times.newBackoff(jitter),
                 new EgressAdapter(engine.session()));
+        this.connection = cluster;
         this.ipc = new IpcRoute(link, settings.ingressEndpoints());
         if (LOOPBACK_EGRESS.matcher(settings.egressChannel()).matches()) {
-            connection.prefer(ipc);
+            cluster.prefer(ipc);
         }
+    }
+
+    /** Gives the unused link of a warm-up a stand-in for the sequencer, whose grants are worthless. */
+    public void useStandIn() {
+        if (isStarted) {
+            throw new IllegalStateException("The link to the sequencer is in use.");
+        }
+        connection = new StandInSequencer(new EgressAdapter(engine.session()));
     }
 
     public LeaseEngine engine() {
@@ -223,7 +233,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     public void close() {
         isClosed = true;
         connection.close();
-        connection.closeSignal();
+        cluster.closeSignal();
         ipc.close();
     }
 }

@@ -33,9 +33,19 @@ public final class ClientLog {
     private final Map<Topic, Window> windows = new EnumMap<>(Topic.class);
     private final Set<String> reportedNames = new HashSet<>();
     private final Callbacks callbacks;
+    private boolean isMuted;
 
     ClientLog(final Callbacks callbacks) {
         this.callbacks = callbacks;
+    }
+
+    /** Drops all further messages. */
+    public synchronized void mute() {
+        isMuted = true;
+    }
+
+    synchronized boolean isMuted() {
+        return isMuted;
     }
 
     /** Logs on this thread, which must not hold the loop's mutex: a log handler is user code. */
@@ -78,6 +88,9 @@ public final class ClientLog {
     }
 
     private synchronized String admit(final Topic topic, final String message) {
+        if (isMuted) {
+            return null;
+        }
         return windows.computeIfAbsent(topic, unused -> new Window()).admit(NameText.printable(message));
     }
 

@@ -89,6 +89,15 @@ public final class ClientLoop {
         thread.start();
     }
 
+    /** Runs an action on a callback thread once there is a client, unless the connection is closed by then. */
+    public void runWhenStarted(final Runnable action) {
+        started.thenRun(() -> {
+            if (!isClosed) {
+                callbacks.tryExecute(action);
+            }
+        });
+    }
+
     /** Waits for the first client, or throws as if {@code server} had not responded. */
     void awaitClient(final String server, final String resource) {
         if (!Futures.await(started, timeoutNs)) {
@@ -518,7 +527,9 @@ public final class ClientLoop {
     /** Holders and leaders learn the cause with their loss, and do not take it for a plain close. */
     private void reportFailure() {
         if (failure != null) {
-            Callbacks.report(closedException().getMessage(), failure);
+            if (!log.isMuted()) {
+                Callbacks.report(closedException().getMessage(), failure);
+            }
             update(() -> tasks.forEach(task -> task.onClientGone("the connection failed with " + failure)));
         }
     }
