@@ -275,7 +275,6 @@ class ResponseDecoderTest {
 
         @Override
         public void onOpenedAndWritten(final long id, final Opened found, final long offsetBase) {
-            told.add("written");
             onOpened(id, found, offsetBase);
         }
 
