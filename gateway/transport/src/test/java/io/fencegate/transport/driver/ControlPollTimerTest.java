@@ -7,15 +7,32 @@ import org.junit.jupiter.api.Test;
 
 /** When a sending socket is read. */
 class ControlPollTimerTest {
+    private final ControlPollTimer timer = new ControlPollTimer();
+
     @Test
     void anEmptySocketRestsAndOneWithDatagramsIsDrained() {
-        final ControlPollTimer timer = new ControlPollTimer();
         assertTrue(timer.isDue(0));
         timer.onRead(null);
-        assertFalse(timer.isDue(ControlPollTimer.INTERVAL_NS - 1));
+        assertFalse(timer.isDue(ControlPollTimer.QUIET_INTERVAL_NS - 1));
 
-        assertTrue(timer.isDue(ControlPollTimer.INTERVAL_NS));
+        assertTrue(timer.isDue(ControlPollTimer.QUIET_INTERVAL_NS));
         timer.onRead("source");
+        assertTrue(timer.isDue(ControlPollTimer.QUIET_INTERVAL_NS));
+    }
+
+    @Test
+    void aSenderThatMayRunOutOfWindowReadsOftenUntilAReportArrives() {
+        assertTrue(timer.isDue(0));
+        timer.onRead(null);
+        timer.onSent(ControlPollTimer.QUIET_LENGTH_MAX);
+        assertFalse(timer.isDue(ControlPollTimer.INTERVAL_NS));
+
+        timer.onSent(1);
+        assertFalse(timer.isDue(ControlPollTimer.INTERVAL_NS - 1));
         assertTrue(timer.isDue(ControlPollTimer.INTERVAL_NS));
+
+        timer.onRead("source");
+        timer.onRead(null);
+        assertFalse(timer.isDue(2 * ControlPollTimer.INTERVAL_NS));
     }
 }

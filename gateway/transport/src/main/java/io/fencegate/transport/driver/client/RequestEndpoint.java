@@ -43,6 +43,11 @@ final class RequestEndpoint extends SendChannelEndpoint {
     }
 
     @Override
+    public int send(final ByteBuffer buffer) {
+        return timer.onSent(super.send(buffer));
+    }
+
+    @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
         return timer.isDue(System.nanoTime()) ? timer.onRead(super.receive(buffer)) : null;
     }

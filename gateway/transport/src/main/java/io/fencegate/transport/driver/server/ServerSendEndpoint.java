@@ -20,6 +20,16 @@ class ServerSendEndpoint extends MemberSendEndpoint {
     }
 
     @Override
+    public int send(final ByteBuffer buffer) {
+        return timer.onSent(super.send(buffer));
+    }
+
+    @Override
+    public int send(final ByteBuffer buffer, final InetSocketAddress address) {
+        return timer.onSent(super.send(buffer, address));
+    }
+
+    @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
         return timer.isDue(System.nanoTime()) ? timer.onRead(super.receive(buffer)) : null;
     }
