@@ -33,6 +33,7 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     private long sleepMaxMs = SLEEP_MAX_MS;
     private long lastWakeUpNs;
     private long activeNs;
+    private boolean wasShort;
     private boolean isAfterWakeUp;
     private boolean mayRest;
     private boolean isResting;
@@ -64,7 +65,10 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
         return this;
     }
 
-    /** Makes the thread stay awake between requests for as long as they come less than {@code maxNs} apart. */
+    /**
+     * Makes the thread stay awake between requests for as long as they come less than {@code maxNs} apart. That takes two
+     * such gaps in a row, because one alone is typical of an open and its only write.
+     */
     public WakeIdleStrategy spinUpTo(final long maxNs) {
         spinMaxNs = maxNs;
         return this;
@@ -123,7 +127,9 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
         final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs), 1);
         final boolean isWoken = signal.await(Math.min(timeoutMs, rests ? REST_MAX_MS : sleepMaxMs));
         final long endNs = clock.nanoTime();
-        spinNs = isWoken && waitedNs + endNs - startNs < spinMaxNs ? spinMaxNs : spinMinNs;
+        final boolean isShort = isWoken && waitedNs + endNs - startNs < spinMaxNs;
+        spinNs = isShort && wasShort ? spinMaxNs : spinMinNs;
+        wasShort = isShort;
         isResting = rests && !isWoken;
         isAfterWakeUp = isWoken;
         if (isWoken) {

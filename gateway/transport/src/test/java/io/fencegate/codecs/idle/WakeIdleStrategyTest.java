@@ -66,12 +66,19 @@ class WakeIdleStrategyTest implements WakeSignal {
     }
 
     @Test
-    void aShortSleepLengthensTheSpinAndALongOneEndsThat() {
+    void twoShortSleepsLengthenTheSpinAndALongOneEndsThat() {
         final long longestNs = TimeUnit.MILLISECONDS.toNanos(2);
         idle.spinUpTo(longestNs);
         idle(1);
         nowNs += 1_000;
         idle(1);
+        wake();
+        idle(2);
+
+        calls.clear();
+        nowNs += 10_000;
+        idle(1);
+        assertEquals(List.of("arm"), calls);
         wake();
         idle(2);
 
