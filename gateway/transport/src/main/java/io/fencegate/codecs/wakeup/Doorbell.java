@@ -42,6 +42,10 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
 
     private final ReentrantLock selecting = new ReentrantLock();
     private final List<SelectionKey> sockets = new ArrayList<>();
+
+    /** The added sockets that had a datagram at the owner's last select. */
+    private final List<SelectableChannel> readable = new ArrayList<>();
+
     private final ByteBuffer drained = ByteBuffer.allocateDirect(DRAIN_LENGTH);
     private final Consumer<SelectionKey> onReady = this::onReady;
     private final Selector selector;
@@ -52,6 +56,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     private DoorbellAddress address;
     private ServerSocketChannel listener;
     private boolean isWatchingSockets;
+    private long selectedNs = System.nanoTime();
 
     /**
      * Creates a doorbell that other processes cannot reach yet.
@@ -130,12 +135,43 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
             return true;
         }
         try {
-            return !isArmed() || selector.select(onReady, timeoutMs) > 0 || !isArmed();
+            return !isArmed() || select(timeoutMs) > 0 || !isArmed();
         } catch (final IOException ex) {
             throw new UncheckedIOException("cannot wait on a selector", ex);
         } finally {
             selecting.unlock();
         }
+    }
+
+    /** Finds the readable sockets without sleeping, unless the owner has done so, or has slept, in the last {@code ageMaxNs}. */
+    void checkSockets(final long ageMaxNs) {
+        if (System.nanoTime() - selectedNs < ageMaxNs || !selecting.tryLock()) {
+            return;
+        }
+        try {
+            select(0);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException("cannot poll a selector", ex);
+        } finally {
+            selecting.unlock();
+        }
+    }
+
+    /** Returns whether a watched socket had a datagram at the last select, and has not been found empty since. */
+    boolean isReadable(final DatagramChannel socket) {
+        return readable.contains(socket);
+    }
+
+    void onEmpty(final DatagramChannel socket) {
+        readable.remove(socket);
+    }
+
+    /** A timeout of 0 does not sleep. */
+    private int select(final long timeoutMs) throws IOException {
+        readable.clear();
+        final int count = timeoutMs == 0 ? selector.selectNow(onReady) : selector.select(onReady, timeoutMs);
+        selectedNs = System.nanoTime();
+        return count;
     }
 
     @Override
@@ -207,7 +243,8 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         CloseHelper.quietClose(selector);
     }
 
-    private boolean isArmed() {
+    /** Returns whether the owner has armed the doorbell, and nobody has rung since. */
+    public boolean isArmed() {
         return state.getIntVolatile(0) == DoorbellAddress.ARMED;
     }
 
@@ -231,7 +268,9 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
 
     private void onReady(final SelectionKey key) {
         try {
-            if (key.channel() instanceof SocketChannel ringer && ringer.read(drained.clear()) < 0) {
+            if (key.channel() instanceof DatagramChannel socket) {
+                readable.add(socket);
+            } else if (key.channel() instanceof SocketChannel ringer && ringer.read(drained.clear()) < 0) {
                 ringer.close();
             } else if (key.channel() instanceof ServerSocketChannel ready) {
                 final SocketChannel ringer = ready.accept();

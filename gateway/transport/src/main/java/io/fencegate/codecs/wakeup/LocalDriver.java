@@ -30,7 +30,10 @@ import org.agrona.concurrent.IdleStrategy;
  * driver's thread ends. Thread-safe.
  */
 public final class LocalDriver {
-    private static final long REPEAT_NS = 3_000;
+    /** An empty poll holds for as long as it took, within these limits. Code that is not compiled yet is that much slower. */
+    private static final long REPEAT_MIN_NS = 3_000;
+
+    private static final long REPEAT_MAX_NS = 50_000;
 
     /** The executor is not woken to resolve a name again. */
     private static final long EXECUTOR_SLEEP_MAX_MS = 200;
@@ -44,13 +47,18 @@ public final class LocalDriver {
     private final List<Doorbell> watchers = new ArrayList<>();
     private final AtomicBoolean wasPolled = new AtomicBoolean();
     private final AtomicReference<DriverAccess> idlePoller = new AtomicReference<>();
-    private final AtomicLong idlePollNs = new AtomicLong();
+    private final AtomicLong repeatNs = new AtomicLong();
     private final String aeronDirectory;
     private final long standbyMs;
     private final DoorbellRinger gateway;
     private volatile Doorbell doorbell;
     private volatile boolean isStandingBy;
     private WakeIdleStrategy idle;
+
+    /** The thread that is in {@link #pollReadable}, or null. Only that thread can find itself here. */
+    private Thread selectingThread;
+
+    private Doorbell selectingWatcher;
 
     /** Prepares for a driver that has not been launched yet. */
     public LocalDriver(final String aeronDirectory) {
@@ -96,11 +104,43 @@ public final class LocalDriver {
         return Math.max(0, tryInvoke());
     }
 
+    /**
+     * Like {@link #poll()}, but reads only the sockets that a selector has reported, instead of making a system call for
+     * each. Only one thread may use it.
+     *
+     * @param watcher the caller's doorbell, which was added with {@link #addWatcher} and watches the sockets
+     * @param ageMaxNs for how long the result of the doorbell's last select is good enough
+     */
+    public int pollReadable(final Doorbell watcher, final long ageMaxNs) {
+        watcher.checkSockets(ageMaxNs);
+        selectingWatcher = watcher;
+        selectingThread = Thread.currentThread();
+        try {
+            return poll();
+        } finally {
+            selectingThread = null;
+        }
+    }
+
+    /** Returns whether the driver's current duty cycle should read a receive socket. */
+    public boolean shouldRead(final DatagramChannel socket) {
+        return selectingThread != Thread.currentThread() || selectingWatcher.isReadable(socket);
+    }
+
+    /** Called by the driver when it has found a receive socket empty. */
+    public void onSocketEmpty(final DatagramChannel socket) {
+        if (selectingThread == Thread.currentThread()) {
+            selectingWatcher.onEmpty(socket);
+        }
+    }
+
     /** Like {@link #poll()}, for one of several connections that a client polls in turn. */
     void poll(final DriverAccess connection) {
+        final long startNs = System.nanoTime();
         if (poll() == 0) {
+            final long endNs = System.nanoTime();
             idlePoller.setRelease(connection);
-            idlePollNs.setRelease(System.nanoTime());
+            repeatNs.setRelease(endNs + Math.max(REPEAT_MIN_NS, Math.min(endNs - startNs, REPEAT_MAX_NS)));
         } else {
             idlePoller.setRelease(null);
         }
@@ -109,7 +149,7 @@ public final class LocalDriver {
     /** Returns whether another connection has found no work a moment ago, so that a poll would only repeat that. */
     boolean wasJustPolledByOther(final DriverAccess connection) {
         final DriverAccess poller = idlePoller.get();
-        return poller != null && poller != connection && System.nanoTime() - idlePollNs.get() < REPEAT_NS;
+        return poller != null && poller != connection && System.nanoTime() - repeatNs.get() < 0;
     }
 
     /** Makes the driver's thread take over at once. Call it when you stop polling. */

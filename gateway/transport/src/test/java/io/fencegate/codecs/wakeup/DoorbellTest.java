@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,6 +57,47 @@ class DoorbellTest {
             assertFalse(doorbell.await(1));
             doorbell.watchSockets(true);
             assertTrue(doorbell.await(FOREVER_MS));
+        }
+    }
+
+    @Test
+    void aSelectShowsWhichSocketsToRead() throws IOException {
+        try (Doorbell doorbell = new Doorbell();
+                DatagramChannel first = bound(0);
+                DatagramChannel second = bound(0)) {
+            doorbell.addSocket(first);
+            doorbell.addSocket(second);
+            doorbell.watchSockets(true);
+            first.send(ByteBuffer.allocate(1), first.getLocalAddress());
+            doorbell.arm();
+            assertTrue(doorbell.await(FOREVER_MS));
+            assertTrue(doorbell.isReadable(first));
+            assertFalse(doorbell.isReadable(second));
+
+            first.receive(ByteBuffer.allocate(1));
+            doorbell.onEmpty(first);
+            assertFalse(doorbell.isReadable(first));
+
+            first.send(ByteBuffer.allocate(1), second.getLocalAddress());
+            doorbell.checkSockets(Long.MAX_VALUE);
+            assertFalse(doorbell.isReadable(second));
+            Await.until(() -> {
+                doorbell.checkSockets(0);
+                return doorbell.isReadable(second);
+            });
+            assertFalse(doorbell.isReadable(first));
+        }
+    }
+
+    @Test
+    void aRingShowsWithoutASleep() {
+        try (Doorbell doorbell = listening();
+                DoorbellRinger ringer = new DoorbellRinger(address())) {
+            assertTrue(ringer.connect());
+            doorbell.arm();
+            assertTrue(doorbell.isArmed());
+            ringer.ring();
+            assertFalse(doorbell.isArmed());
         }
     }
 

@@ -106,7 +106,7 @@ final class WakingIdleStrategies extends ConsensusPollingStrategies {
         if (consensusWork > 0) {
             archiveSignal.wake();
         }
-        final int driverWork = driver.poll();
+        final int driverWork = driver.pollReadable(consensusSignal, 0);
         if (driverWork > 0 && !isLeader) {
             // A follower's archive records the log straight from the network.
             archiveSignal.wake();

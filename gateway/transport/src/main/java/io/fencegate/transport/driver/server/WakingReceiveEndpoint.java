@@ -8,6 +8,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,8 +19,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * A receive endpoint of a driver that sleeps: registers its sockets so that a datagram wakes the driver, and wakes the
  * gateway when a request arrives.
  *
- * <p>It relies on {@code DataTransportPoller} passing each datagram to {@code onSetupMessage} or {@code onDataPacket}.
- * No upstream issue is known.
+ * <p>It relies on {@code DataTransportPoller} reading through {@code receive}, and passing each datagram to
+ * {@code onSetupMessage} or {@code onDataPacket}. No upstream issue is known.
  *
  * <p>Opened and closed by the driver's conductor; the rest runs in the receiver's duty cycle.
  */
@@ -77,6 +78,18 @@ public final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     public void close() {
         sockets.forEach(this::deregister);
         super.close();
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        if (!driver.shouldRead(receiveDatagramChannel())) {
+            return null;
+        }
+        final InetSocketAddress source = super.receive(buffer);
+        if (source == null) {
+            driver.onSocketEmpty(receiveDatagramChannel());
+        }
+        return source;
     }
 
     @Override
