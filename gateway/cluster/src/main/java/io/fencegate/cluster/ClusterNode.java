@@ -232,7 +232,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
     private void start(final boolean isMembershipConfirmed) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
-        idleStrategies = NodeIdleStrategies.of(config, hosted::mayShareThread);
+        idleStrategies = NodeIdleStrategies.of(config, hosted::mayShareThread, hosted::canApplyAtOnce);
         final MediaDriver.Context driverContext =
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
         hosted.configure(driverContext);

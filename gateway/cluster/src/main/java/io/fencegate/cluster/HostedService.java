@@ -10,7 +10,7 @@ import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
 
-/** The service that a {@link ClusterNode} runs. The node calls each method declared here at most once. */
+/** The service that a {@link ClusterNode} runs. Unless a method declared here says otherwise, the node calls it at most once. */
 public interface HostedService extends ServiceHooks {
     /**
      * Returns the replicated service. Anything that it throws stops the node. Its {@code onStart} may block, and the
@@ -51,11 +51,20 @@ public interface HostedService extends ServiceHooks {
     }
 
     /**
-     * Returns whether the consensus thread of a cluster of one may run the service's duty cycle, under the idle policy
-     * {@code WAKE}. The service must then need no particular thread, and get all its work from the log.
+     * Returns whether the consensus thread may run the service's duty cycle, under the idle policy {@code WAKE}. It does
+     * so in a cluster of one, and if the log is not synced. The service must then need no particular thread, and get all
+     * its work from the log.
      */
     default boolean mayShareThread() {
         return false;
+    }
+
+    /**
+     * Returns whether the service can apply the log up to a commit position without waiting for the consensus thread.
+     * That thread asks before each duty cycle that it runs for the service of one of several nodes.
+     */
+    default boolean canApplyAtOnce(final long commitPosition) {
+        return true;
     }
 
     /** Changes the media driver's context, after the node has filled it in and just before it is launched. */

@@ -54,6 +54,7 @@ class ClusterNodeTest {
     private final CountingService[] services = new CountingService[MEMBERS];
     private final Queue<Stop> stops = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> mayStart = new CompletableFuture<>();
+    private boolean mayShareThread;
     private long sent;
 
     @TempDir
@@ -188,7 +189,38 @@ class ClusterNodeTest {
         assertSame(thrown, stop.cause());
     }
 
+    @Test
+    void unsyncedMembersApplyOnTheirConsensusThreadsThroughSnapshotsAndAReseed() {
+        mayShareThread = true;
+        final int leader = launchAll();
+        final Set<String> threads = ConcurrentHashMap.newKeySet();
+        for (final CountingService service : services) {
+            service.onMessage = header -> threads.add(Thread.currentThread().getName());
+        }
+
+        sendUntilPurged(leader, 2L * SEGMENT);
+        assertTrue(
+                threads.containsAll(Set.of("gw-0-consensus", "gw-1-consensus", "gw-2-consensus")), threads::toString);
+        reseed((leader + 1) % MEMBERS);
+    }
+
+    @Test
+    void aServiceThatWouldWaitForTheConsensusThreadRunsOnItsOwn() {
+        mayShareThread = true;
+        final int leader = launchAll();
+        final Set<String> threads = ConcurrentHashMap.newKeySet();
+        services[leader].canApplyAtOnce = false;
+        services[leader].onMessage =
+                header -> threads.add(Thread.currentThread().getName());
+
+        send(leader, 100);
+
+        Await.until(() -> !threads.isEmpty());
+        assertEquals(Set.of("gw-" + leader + "-service"), threads);
+    }
+
     private void launchAlone() {
+        mayShareThread = true;
         members = members.subList(0, 1);
         launch(0, new CountingService());
         Await.until(() -> nodes[0].state() == NodeState.READY);
@@ -213,6 +245,7 @@ class ClusterNodeTest {
                 ClusterTimings.embedded(),
                 ThreadingConfig.of(IdlePolicy.WAKE),
                 new MaintenanceConfig(SEGMENT / 4, SEGMENT, 1000, 3000, 1000, SEGMENT));
+        service.mayShareThread = mayShareThread;
         services[id] = service;
         nodes[id] = ClusterNode.launch(
                 config,

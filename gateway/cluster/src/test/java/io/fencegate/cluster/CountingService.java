@@ -18,8 +18,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class CountingService implements HostedService, ClusteredService {
     volatile long count;
     volatile long clusterIdAtStart;
+    volatile boolean canApplyAtOnce = true;
     volatile Runnable onStart = () -> {};
     volatile Consumer<Header> onMessage = header -> {};
+
+    boolean mayShareThread;
 
     private ClusterNode node;
     private Cluster cluster;
@@ -36,7 +39,12 @@ final class CountingService implements HostedService, ClusteredService {
 
     @Override
     public boolean mayShareThread() {
-        return true;
+        return mayShareThread;
+    }
+
+    @Override
+    public boolean canApplyAtOnce(final long commitPosition) {
+        return canApplyAtOnce;
     }
 
     @Override

@@ -160,6 +160,11 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     }
 
     @Override
+    public boolean canApplyAtOnce(final long commitPosition) {
+        return !quorum.isUnconfirmed(commitPosition);
+    }
+
+    @Override
     public ServiceProgress progress() {
         return counters.progress();
     }

@@ -48,6 +48,11 @@ public final class QuorumState {
         return confirmedPosition;
     }
 
+    /** Returns whether this member leads, and a response to an entry that ends at this position still has to wait. */
+    public boolean isUnconfirmed(final long logPosition) {
+        return leadingTerm != QuorumTracker.NO_TERM && logPosition > confirmedPosition;
+    }
+
     /** {@return whether a majority is low on disk space} */
     public boolean isLowOnSpace() {
         return isLowOnSpace;

@@ -82,6 +82,20 @@ class ConfirmedServiceTest implements ConfirmedService.Host {
     }
 
     @Test
+    void theConsensusThreadCanSeeWhetherAResponseWouldWait() {
+        confirm(1, TERM, POSITION - 1);
+        assertTrue(quorum.isUnconfirmed(POSITION));
+        confirm(1, TERM, POSITION);
+        assertFalse(quorum.isUnconfirmed(POSITION));
+        assertEquals(1, respond());
+
+        assertTrue(quorum.isUnconfirmed(POSITION + 1));
+        tracker.onTerm(QuorumTracker.NO_TERM);
+        quorum.update(tracker);
+        assertFalse(quorum.isUnconfirmed(POSITION + 1));
+    }
+
+    @Test
     void aClosingNodeDropsTheResponse() {
         whileWaiting.add(() -> isStopped = true);
         assertEquals(0, respond());

@@ -10,6 +10,7 @@ import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.idle.WakeSignal;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
@@ -20,15 +21,20 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public interface NodeIdleStrategies extends AutoCloseable {
     /** Returns the configured policy's implementation, which passes every strategy through the decorator. */
-    static NodeIdleStrategies of(final NodeConfig config, final BooleanSupplier mayShareThread) {
+    static NodeIdleStrategies of(
+            final NodeConfig config, final BooleanSupplier mayShareThread, final LongPredicate canApplyAtOnce) {
         final UnaryOperator<IdleStrategy> decorator = config.threading().idleDecorator();
         final IdlePolicy mode = config.threading().idlePolicy();
         if (mode != IdlePolicy.WAKE || !WakingDriver.isSupported()) {
             return new Polling(() -> decorator.apply(mode.strategies().get()));
         }
-        return config.members().size() == 1 && mayShareThread.getAsBoolean()
+        final boolean isSingle = config.members().size() == 1;
+        if (!isSingle && config.storage().fileSyncLevel() > 0 || !mayShareThread.getAsBoolean()) {
+            return new WakingIdleStrategies(config, decorator);
+        }
+        return isSingle
                 ? new SingleNodeIdleStrategies(config, decorator)
-                : new WakingIdleStrategies(config, decorator);
+                : new UnsyncedNodeIdleStrategies(config, decorator, canApplyAtOnce);
     }
 
     MediaDriver.Context driver(MediaDriver.Context context);
