@@ -114,7 +114,8 @@ final class EventLoop implements Agent, AutoCloseable {
     }
 
     private void onResponses(final int transports) {
-        if (sleep.hasTimedOut()) {
+        // A request that arrives just after a timeout is found before its wake-up, but its client has rung by now.
+        if (sleep.hasTimedOut() && doorbell.isArmed()) {
             pollUntilNs = agent.nowNs() + SHORT_SLEEPS_NS;
         }
         if ((transports & EventLoopAgent.UDP) == 0) {
