@@ -71,8 +71,8 @@ public final class GatewayAgents implements AutoCloseable {
     /** How long the replay agent keeps its core after it has sent records, because more are likely to follow. */
     private static final long READER_SPIN_NS = 250_000L;
 
-    /** A member's writes are too slow to use up the megabytes of prepared pages during a pause of this length. */
-    private static final long MEMBER_SEGMENT_PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Writes do not use up the megabytes of prepared pages during a pause of this length. */
+    private static final long SEGMENT_PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** How long closing the gateway waits for a checkpoint in progress. */
     private static final int CHECKPOINT_CLOSE_TIMEOUT_MS = 1000;
@@ -177,25 +177,22 @@ public final class GatewayAgents implements AutoCloseable {
      */
     public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         startSync(SyncAgent.ofFences(journal.fenceLog()));
-        // Without the backoff, each member's segment agent would wake up about once for every blocking write.
-        final long pauseMinNs = TimeUnit.MILLISECONDS.toNanos(SegmentAgent.IDLE_MS);
-        startOthers(journal, appended, bounds, new BackoffIdleStrategy(0, 0, pauseMinNs, MEMBER_SEGMENT_PAUSE_MAX_NS));
+        startOthers(journal, appended, bounds);
     }
 
     /** Starts a single gateway's agents. Returns the token ceiling for its event loop. */
     TokenCeiling startSingle(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
-        final IdleStrategy segmentIdle = new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS);
         final CeilingFile file = mayUseCeiling() ? tryCreateCeiling(journal) : null;
         if (file == null) {
             startSync(SyncAgent.ofFences(journal.fenceLog()));
-            startOthers(journal, appended, bounds, segmentIdle);
+            startOthers(journal, appended, bounds);
             return TokenCeiling.none();
         }
         final int headroom = config.journal().ceilingHeadroom();
         final CeilingAgent agent = new CeilingAgent(journal.fenceLog(), file, headroom, clock);
         runOnDemand(agent, agent::hasWork, config.threading().sync().get());
         ceilingAgent = agent;
-        startOthers(journal, appended, bounds, segmentIdle);
+        startOthers(journal, appended, bounds);
         return agent.ceiling();
     }
 
@@ -228,13 +225,9 @@ public final class GatewayAgents implements AutoCloseable {
         }
     }
 
-    private void startOthers(
-            final Journal journal,
-            final AppendedPosition appended,
-            final ReplayBounds bounds,
-            final IdleStrategy segmentIdle) {
+    private void startOthers(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
-        startJournalAgents(journal, appended, segmentIdle);
+        startJournalAgents(journal, appended);
         startKeys();
 
         startReplays(journal, bounds);
@@ -336,13 +329,14 @@ public final class GatewayAgents implements AutoCloseable {
         }
     }
 
-    private void startJournalAgents(
-            final Journal journal, final AppendedPosition appended, final IdleStrategy segmentIdle) {
+    private void startJournalAgents(final Journal journal, final AppendedPosition appended) {
         if (config.durability() == Durability.DISK) {
             startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
         }
         final SegmentAgent segments = new SegmentAgent(journal, counters, clock);
-        runOnDemand(segments, segments::hasWork, segmentIdle);
+        // Without the backoff, a few writes a second would make this agent wake up every millisecond.
+        final long pauseMinNs = TimeUnit.MILLISECONDS.toNanos(SegmentAgent.IDLE_MS);
+        runOnDemand(segments, segments::hasWork, new BackoffIdleStrategy(0, 0, pauseMinNs, SEGMENT_PAUSE_MAX_NS));
         final CheckpointAgent checkpointing = new CheckpointAgent(journal, config.journal(), counters, errors, clock);
         final SealingAgent sealing = new SealingAgent(journal, checkpointing::positionToSync);
         runOnDemand(sealing, sealing::hasWork, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));

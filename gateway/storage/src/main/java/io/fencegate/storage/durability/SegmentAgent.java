@@ -14,7 +14,7 @@ import org.agrona.concurrent.NanoClock;
 public final class SegmentAgent implements Agent {
     public static final String ROLE_NAME = "gate-segments";
 
-    /** The pause between idle duty cycles. */
+    /** The shortest pause between idle duty cycles. */
     public static final long IDLE_MS = 1;
 
     private static final long REST_US = 100;
