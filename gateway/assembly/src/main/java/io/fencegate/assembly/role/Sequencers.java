@@ -29,6 +29,7 @@ import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.ServiceWarmUp;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -91,6 +92,7 @@ public final class Sequencers {
                 .mapToObj(node -> nodeDirectory(aeronDirectory, node))
                 .toList();
         SharedMemory.require(nodeDirectories);
+        startWarmUp(configuration);
         try {
             SequencerSize.requireSame(directory, nodes);
             final List<SequencerConfig> configs =
@@ -179,6 +181,7 @@ public final class Sequencers {
         requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
+        startWarmUp(configuration);
         try {
             final SequencerNode launched = components.add(SequencerNode.launch(
                     SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
@@ -204,6 +207,15 @@ public final class Sequencers {
             throw new CommandException(
                     ExitCode.USAGE,
                     "invalid sequencer configuration: " + invalid.getMessage() + "; see sequencer.members and --node");
+        }
+    }
+
+    /** It runs beside the recovery and the election, and nothing waits for it. */
+    private static void startWarmUp(final Configuration configuration) {
+        if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
+            final Thread thread = new Thread(ServiceWarmUp::run, "seq-warm-up");
+            thread.setDaemon(true);
+            thread.start();
         }
     }
 
