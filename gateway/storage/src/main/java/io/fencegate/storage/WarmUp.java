@@ -5,16 +5,8 @@ import io.aeron.ExclusivePublication;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
-import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.wire.GoodbyeEncoder;
-import io.fencegate.codecs.wire.HelloEncoder;
-import io.fencegate.codecs.wire.MessageHeaderEncoder;
-import io.fencegate.codecs.wire.OpenEncoder;
-import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.fence.OffHeapFenceTable;
-import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalCheckpoint;
@@ -39,8 +31,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
@@ -51,7 +43,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 
 /**
- * Internal: runs synthetic writes before a gateway starts, so that the JIT compiler has compiled the write path. It
+ * Internal: runs synthetic lock cycles and writes when a gateway starts, so that the JIT compiler has compiled their path. It
  * uses its own event loop, fence table and temporary journal.
  *
  * <p>The calling thread alternates between the client and the event loop.
@@ -60,20 +52,17 @@ public final class WarmUp {
     private static final int REQUESTS_STREAM_ID = 5101;
     private static final int RESPONSES_STREAM_ID = 5102;
     private static final int COUNTER_TYPE_ID = 5199;
-    private static final int PAYLOAD_LENGTH = 64;
-    private static final int NAME_BYTES = 64;
     private static final int SEGMENT_LENGTH = 16 << 20;
     private static final int COUNTERS_LENGTH = 64 << 10;
     private static final int WRITES_PER_CYCLE = 16;
     private static final FragmentHandler IGNORED = (buffer, offset, length, header) -> {};
-    private static final long CLIENT_ID = 1;
-    private static final long TOKEN = Token.of(0, 1);
 
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.MESSAGE_LENGTH_MAX]);
-    private final byte[] payload = new byte[PAYLOAD_LENGTH];
-    private final long payloadCrc =
-            Integer.toUnsignedLong(new PayloadCrc().compute(new UnsafeBuffer(payload), 0, PAYLOAD_LENGTH));
+    /** The profiles have a method compiled at its 16th call. */
+    private static final int LOCK_CYCLES = 64;
+
+    private static final int RESOURCES = LOCK_CYCLES + 1;
+
+    private final WarmUpRequests encoder = new WarmUpRequests();
     private final AgentInvoker conductor;
     private final GatewayCounters counters;
     private final Journal journal;
@@ -118,7 +107,12 @@ public final class WarmUp {
                 clock,
                 SystemEpochClock.INSTANCE);
         eventLoop.serve(new Served(
-                fences, Sealer.of(List.of()), journal, Durability.PROCESS, new AppendedPosition(), PAYLOAD_LENGTH));
+                fences,
+                Sealer.of(WarmUpRequests.KEY),
+                journal,
+                Durability.PROCESS,
+                new AppendedPosition(),
+                WarmUpRequests.PAYLOAD_LENGTH));
     }
 
     private static UnsafeBuffer aligned(final int length) {
@@ -136,10 +130,23 @@ public final class WarmUp {
      * @throws IllegalStateException if a write is refused, which indicates a bug
      */
     public static void run(final String aeronDirectory, final int writes, final long freeFloorBytes) {
+        run(aeronDirectory, writes, freeFloorBytes, () -> false);
+    }
+
+    /** Like {@link #run(String, int, long)}, but omits the remaining writes once {@code shouldStop} is true. */
+    public static void run(
+            final String aeronDirectory,
+            final int writes,
+            final long freeFloorBytes,
+            final BooleanSupplier shouldStop) {
         final Path directory = temporary();
         final JournalConfig config = new JournalConfig(
                 directory, SEGMENT_LENGTH, freeFloorBytes, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
-        try (OffHeapFenceTable fences = new OffHeapFenceTable(1, NAME_BYTES, PAYLOAD_LENGTH, 1);
+        try (OffHeapFenceTable fences = new OffHeapFenceTable(
+                        RESOURCES,
+                        (long) RESOURCES * WarmUpRequests.NAME_LENGTH_MAX,
+                        WarmUpRequests.PAYLOAD_LENGTH,
+                        1);
                 Journal journal =
                         Journal.open(config, new FenceRecovery(fences, directory.toString(), false, () -> {}));
                 Aeron aeron = GatewayAeron.connect(new Aeron.Context()
@@ -150,7 +157,7 @@ public final class WarmUp {
             new CounterAllocator(aeron)
                     .addCounter(COUNTER_TYPE_ID, "fencegate warm-up")
                     .close();
-            new WarmUp(aeron, journal, fences).serve(writes);
+            new WarmUp(aeron, journal, fences).serve(writes, shouldStop);
             // Otherwise the checkpoint code would first run while the gateway serves.
             JournalCheckpoint.write(directory, freeFloorBytes);
         } finally {
@@ -167,16 +174,20 @@ public final class WarmUp {
         }
     }
 
-    private void serve(final int writes) {
-        send(hello());
+    private void serve(final int writes, final BooleanSupplier shouldStop) {
+        send(encoder.hello());
         await();
-        send(open());
+        offer(encoder.useOffsets());
+        for (int first = 0; first < LOCK_CYCLES; first += WRITES_PER_CYCLE) {
+            runLockCycles(first);
+        }
+        send(encoder.open(LOCK_CYCLES));
         await();
         int sequence = 0;
-        while (sequence < writes && counters.answers(Verdict.STORAGE_FULL) == 0) {
+        while (sequence < writes && counters.answers(Verdict.STORAGE_FULL) == 0 && !shouldStop.getAsBoolean()) {
             for (int i = 0; i < WRITES_PER_CYCLE; i++) {
                 sequence++;
-                send(write(sequence));
+                send(encoder.write(LOCK_CYCLES, sequence));
             }
             await();
         }
@@ -184,13 +195,29 @@ public final class WarmUp {
             throw new UncheckedIOException(
                     new IOException("no space for the temporary warm-up journal: writes=" + sequence));
         }
-        if (counters.answers(Verdict.ACCEPTED) != sequence) {
-            throw new IllegalStateException("the warm-up gateway did not accept all writes: writes=" + sequence
-                    + " accepted=" + counters.answers(Verdict.ACCEPTED));
+        if (counters.answers(Verdict.ACCEPTED) != LOCK_CYCLES + sequence) {
+            throw new IllegalStateException("the warm-up gateway did not accept all writes: writes="
+                    + (LOCK_CYCLES + sequence) + " accepted=" + counters.answers(Verdict.ACCEPTED));
         }
-        offer(goodbye());
+        offer(encoder.goodbye());
         while (counters.get(GatewayCounter.SESSIONS) > 0) {
             runCycle();
+        }
+    }
+
+    /** Opens, writes and closes a group of new resources together, so that they share the fence log's syncs. */
+    private void runLockCycles(final int first) {
+        final int end = first + WRITES_PER_CYCLE;
+        for (int handle = first; handle < end; handle++) {
+            send(encoder.open(handle));
+        }
+        await();
+        for (int handle = first; handle < end; handle++) {
+            send(encoder.write(handle, 1));
+        }
+        await();
+        for (int handle = first; handle < end; handle++) {
+            offer(encoder.close(handle));
         }
     }
 
@@ -200,7 +227,7 @@ public final class WarmUp {
     }
 
     private void offer(final int length) {
-        while (requests.offer(request, 0, length) < 0) {
+        while (requests.offer(encoder.buffer(), 0, length) < 0) {
             runCycle();
         }
     }
@@ -219,31 +246,5 @@ public final class WarmUp {
         journal.tend(SystemNanoClock.INSTANCE.nanoTime());
         journal.seal();
         pendingResponses -= responsesIn.poll(IGNORED, WRITES_PER_CYCLE);
-    }
-
-    private int hello() {
-        new HelloEncoder()
-                .wrapAndApplyHeader(request, 0, header)
-                .correlationId(1)
-                .clientId(CLIENT_ID)
-                .protocolVersion(WireLimits.PROTOCOL_VERSION);
-        return WireLimits.HEADER_LENGTH + HelloEncoder.BLOCK_LENGTH;
-    }
-
-    private int open() {
-        final OpenEncoder open = new OpenEncoder().wrapAndApplyHeader(request, 0, header);
-        open.correlationId(2).token(TOKEN).clientId(CLIENT_ID).seal(0).resource("warm-up");
-        return WireLimits.HEADER_LENGTH + open.encodedLength();
-    }
-
-    private int write(final int sequence) {
-        final WriteEncoder write = new WriteEncoder().wrapAndApplyHeader(request, 0, header);
-        write.token(TOKEN).sequence(sequence).handle(0).payloadCrc(payloadCrc).putPayload(payload, 0, PAYLOAD_LENGTH);
-        return WireLimits.HEADER_LENGTH + write.encodedLength();
-    }
-
-    private int goodbye() {
-        new GoodbyeEncoder().wrapAndApplyHeader(request, 0, header);
-        return WireLimits.HEADER_LENGTH + GoodbyeEncoder.BLOCK_LENGTH;
     }
 }

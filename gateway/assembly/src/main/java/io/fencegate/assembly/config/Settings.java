@@ -223,8 +223,9 @@ public final class Settings {
             "0",
             Readers.integer(0, 10_000_000),
             "Number of warm-up writes at start-up, 0 to 10000000."
-                    + " They get the write path compiled before the first request, and do not go to the"
-                    + " gateway's journal.");
+                    + " They get the write path compiled, and do not go to the"
+                    + " gateway's journal. Unless it is 0, a gateway and a sequencer also warm up with lock cycles."
+                    + " Only a new gateway waits for its warm-up.");
 
     public static final Setting<IssuerRule> TOKENS_ISSUER = new Setting<>(
             "tokens.issuer",

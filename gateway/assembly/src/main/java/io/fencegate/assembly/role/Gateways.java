@@ -31,7 +31,6 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
-import io.fencegate.storage.WarmUp;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.RecoveryReport;
@@ -93,11 +92,19 @@ public final class Gateways {
                 .withCredentials(Admissions.ofGateway(configuration, terminal));
         // Report an invalid key file before the warm-up and recovery, which may be slow.
         source.read();
+        final GatewayWarmUp warmUp =
+                new GatewayWarmUp(aeronDirectory, configuration.get(Settings.GATEWAY_WARM_UP), terminal);
         try {
-            warmUp(configuration, aeronDirectory, terminal);
+            final boolean recovers = mayHoldJournal(config.journal().directory());
+            if (!recovers) {
+                warmUp.run();
+            }
             final Gateway gateway = components.add(
                     Gateway.launch(config, floor, (agent, cause) -> onFailure(agent, aeronDirectory, cause)));
             components.add(ProcessHalt.onDriverLost(gateway::retireCeiling));
+            if (recovers) {
+                warmUp.start(components);
+            }
             warnOfCopies(config.journal().directory(), terminal);
             return gateway;
         } catch (final FloorMissingException missing) {
@@ -159,6 +166,15 @@ public final class Gateways {
             throw new CommandException(ExitCode.USAGE, foreign.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(journal, unusable);
+        }
+    }
+
+    /** Recovery decides about a directory that has files but no checkpoint. */
+    private static boolean mayHoldJournal(final Path journal) {
+        try {
+            return new JournalDirectory(journal).holdsJournal();
+        } catch (final JournalForeignException withoutCheckpoint) {
+            return true;
         }
     }
 
@@ -227,22 +243,6 @@ public final class Gateways {
                             + sessions + " needed=" + needed / MIB + "m heap=" + heapLength / MIB
                             + "m; lower the limit, or enlarge the heap with FENCEGATE_JVM_ARGS=-Xmx" + needed / MIB * 2
                             + "m");
-        }
-    }
-
-    private static void warmUp(
-            final Configuration configuration, final String aeronDirectory, final Terminal terminal) {
-        final int writes = configuration.get(Settings.GATEWAY_WARM_UP);
-        if (writes == 0) {
-            return;
-        }
-        try {
-            WarmUp.run(aeronDirectory, writes, JournalConfig.FREE_FLOOR_BYTES_DEFAULT);
-        } catch (final UncheckedIOException | JournalForeignException unusable) {
-            terminal.printNotice(
-                    "warm-up failed, so the first writes will be slower: reason=" + FailureText.describe(unusable)
-                            + "; warm-up needs space on a local disk for temporary files: dir="
-                            + System.getProperty("java.io.tmpdir"));
         }
     }
 

@@ -11,6 +11,7 @@ import io.fencegate.storage.WarmUp;
 import io.fencegate.testsupport.Await;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,21 @@ class WarmUpTest {
             try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
                 assertEquals("Opened", alice.open("orders", WireFixture.T1).name);
             }
+        }
+    }
+
+    @Test
+    void itRunsBesideAServingGatewayUntilItIsStopped() throws Exception {
+        try (WireFixture fixture = new WireFixture(directory)) {
+            fixture.launch();
+            final long position = fixture.gateway.position();
+            final AtomicInteger rounds = new AtomicInteger();
+
+            WarmUp.run(fixture.config().aeronDirectory(), Integer.MAX_VALUE, 0, () -> rounds.incrementAndGet() > 3);
+
+            assertEquals(4, rounds.get());
+            assertEquals(0, fixture.gateway.counters().answers(Verdict.ACCEPTED));
+            assertEquals(position, fixture.gateway.position());
         }
     }
 
