@@ -29,7 +29,6 @@ import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.transport.CounterAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -139,7 +138,7 @@ public final class WarmUp {
             final int writes,
             final long freeFloorBytes,
             final BooleanSupplier shouldStop) {
-        final Path directory = temporary();
+        final Path directory = WarmUpDirectory.create(Path.of(System.getProperty("java.io.tmpdir")));
         final JournalConfig config = new JournalConfig(
                 directory, SEGMENT_LENGTH, freeFloorBytes, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
         try (OffHeapFenceTable fences = new OffHeapFenceTable(
@@ -162,15 +161,6 @@ public final class WarmUp {
             JournalCheckpoint.write(directory, freeFloorBytes);
         } finally {
             IoUtil.delete(directory.toFile(), true);
-        }
-    }
-
-    private static Path temporary() {
-        try {
-            return Files.createTempDirectory("fencegate-warm-up-");
-        } catch (final IOException e) {
-            throw new UncheckedIOException(
-                    "cannot create a temporary directory for the warm-up; check java.io.tmpdir", e);
         }
     }
 

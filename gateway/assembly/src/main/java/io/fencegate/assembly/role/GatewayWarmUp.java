@@ -57,8 +57,9 @@ final class GatewayWarmUp {
     private void runBesideGateway() {
         try {
             run();
-        } catch (final AeronException lost) {
-            report(lost, "");
+        } catch (final RuntimeException failure) {
+            // It shares no state with the gateway, which keeps serving.
+            report(failure, "");
         }
     }
 
