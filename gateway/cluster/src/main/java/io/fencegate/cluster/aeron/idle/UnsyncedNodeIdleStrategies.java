@@ -43,7 +43,8 @@ final class UnsyncedNodeIdleStrategies extends SharedThreadStrategies {
                 final int applied = apply(context, idle.hasTimedOut());
                 // The leader sends an entry before it records it. A follower records it straight from the network.
                 final int transferred = driver.pollReadable(consensusSignal, SELECT_INTERVAL_NS);
-                final int recorded = recorder.run(workCount + transferred > 0);
+                // The driver's own thread may have received it, and wakes nobody.
+                final int recorded = recorder.run(workCount + transferred > 0 || idle.hasTimedOut());
                 idle.sleepAtMost(WakeIdleStrategy.SLEEP_MAX_MS).idle(workCount + applied + transferred + recorded);
             } else {
                 wakeOthers();
