@@ -222,6 +222,9 @@ public final class ClusterNode implements AutoCloseable {
         isStopped.set(true);
         // The maintenance thread goes first, because it may be starting the other components.
         CloseHelper.close(maintenanceRunner);
+        if (idleStrategies != null) {
+            idleStrategies.onClosing();
+        }
         final boolean hasFollowers =
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(

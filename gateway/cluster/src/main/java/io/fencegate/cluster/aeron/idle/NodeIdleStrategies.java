@@ -59,6 +59,9 @@ public interface NodeIdleStrategies extends AutoCloseable {
     /** Makes the driver send what has been offered. Any thread may call it. */
     default void wakeDriver() {}
 
+    /** Ends long sleeps, because the components are about to be closed, and each close waits for a thread. */
+    default void onClosing() {}
+
     /** Called once the consensus module has stopped. */
     @Override
     default void close() {}

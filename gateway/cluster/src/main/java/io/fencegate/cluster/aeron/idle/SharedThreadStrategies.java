@@ -32,7 +32,9 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
 
     private final ParkSignal archiveSignal = new ParkSignal();
     private final ParkSignal replayerSignal = new ParkSignal();
+    private final ParkSignal serviceEvents = new ParkSignal();
     private final boolean hasPeers;
+    private volatile boolean isClosing;
 
     /** {@code sleepMaxMs} is the consensus thread's longest sleep. */
     SharedThreadStrategies(
@@ -65,10 +67,9 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
     /** The Aeron client differs from the container's own only in how it waits for the driver. */
     @Override
     public ClusteredServiceContainer.Context service(final ClusteredServiceContainer.Context context) {
-        final ParkSignal events = new ParkSignal();
-        driver.commands().add(events);
+        driver.commands().add(serviceEvents);
         final Aeron aeron = Aeron.connect(new Aeron.Context()
-                .idleStrategy(standBy(events))
+                .idleStrategy(standBy(serviceEvents, STANDBY_MS))
                 .aeronDirectoryName(context.aeronDirectoryName())
                 .errorHandler(context.errorHandler())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
@@ -82,6 +83,14 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
                 .ownsAeronClient(true)
                 .threadFactory(service.agent.threadFactory(context.threadFactory()))
                 .idleStrategySupplier(service::newIdleStrategy);
+    }
+
+    @Override
+    public final void onClosing() {
+        isClosing = true;
+        wakeArchive();
+        service.wake();
+        serviceEvents.wake();
     }
 
     /** Hands all agents back to their own threads. */
@@ -100,7 +109,7 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
 
     /** A replay or a recording passes between the archive's threads, and another member may be waiting for it. */
     private IdleStrategy archiveIdleStrategy(final ParkSignal signal, final long sleepMaxMs) {
-        final IdleStrategy sleep = new WakeIdleStrategy(signal, 0).sleepAtMost(sleepMaxMs);
+        final IdleStrategy sleep = standBy(signal, sleepMaxMs);
         return decorator.apply(new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0 && hasPeers) {
                 wakeArchive();
@@ -110,8 +119,10 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
         }));
     }
 
-    private static IdleStrategy standBy(final ParkSignal signal) {
-        return new WakeIdleStrategy(signal, 0).sleepAtMost(STANDBY_MS);
+    private IdleStrategy standBy(final ParkSignal signal, final long sleepMaxMs) {
+        final WakeIdleStrategy sleep = new WakeIdleStrategy(signal, 0);
+        return new WorkCountIdleStrategy(
+                workCount -> sleep.sleepAtMost(isClosing ? 1 : sleepMaxMs).idle(workCount));
     }
 
     /** An agent that the consensus thread runs whenever the agent's own thread does not. */
@@ -121,7 +132,7 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
         private boolean hadWork;
 
         IdleStrategy newIdleStrategy() {
-            final IdleStrategy sleep = standBy(signal);
+            final IdleStrategy sleep = standBy(signal, STANDBY_MS);
             final IdleStrategy pause = WakeIdleStrategy.timerOnly().sleepAtMost(1);
             return decorator.apply(agent.idleStrategy(
                     workCount -> {
