@@ -10,6 +10,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
+import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
@@ -201,6 +202,8 @@ final class ClusterPair implements AutoCloseable {
                             SealKey.Source.of(SealKey.parse(KEY)))
                     .stream()
                     .map(this::synced)
+                    // The shipped mode has more threads, which share their work only under its own idle strategies.
+                    .map(config -> idling == Idling.BACKOFF ? config : config.withIdleMode(IdleMode.YIELD))
                     .toList();
         }
 
