@@ -17,7 +17,8 @@
         ends 4 bytes into the second cache line, and by itself it fits one.
       - A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
       - Template ids: 1-19 client to gateway, 20-39 gateway to client, 40-59 client to sequencer, 60-99 sequencer to client,
-        100-119 between a client and either server, 120-139 client to sequencer.
+        100-119 between a client and either server, 120-139 client to sequencer, 140-159 client to gateway,
+        160-179 gateway to client.
     -->
     <types>
         <composite name="messageHeader" description="Template identifier and length of the message root">
@@ -317,6 +318,15 @@
         <data name="records" id="7" type="payloadEncoding" description="The whole batch, packed as in an Append"/>
     </sbe:message>
 
+    <sbe:message name="UseWriteRuns" id="140" description="Allows WriteRunAccepted in this session; has no response"/>
+
+    <sbe:message name="WriteRun" id="141" description="Several writes with consecutive sequences; each is decided, and gets its response, as if it were a Write">
+        <field name="token" id="1" type="int64" description="Token under which the resource was opened"/>
+        <field name="sequence" id="2" type="int64" description="Of the first write"/>
+        <field name="handle" id="3" type="int32" description="The resource's handle"/>
+        <data name="records" id="4" type="payloadEncoding" description="1 to 64 records, packed as in an Append"/>
+    </sbe:message>
+
     <!-- gateway to client -->
 
     <sbe:message name="Welcome" id="20" description="The response to an accepted Hello">
@@ -485,6 +495,15 @@
         <field name="offsetBase" id="6" type="int64" description="The offset of the batch's first record"/>
         <field name="handle" id="7" type="int32" description="The resource's handle"/>
         <field name="runningCrc" id="8" type="uint32" description="As in Opened, after the batch"/>
+    </sbe:message>
+
+    <sbe:message name="WriteRunAccepted" id="160" description="Replaces several WriteAccepted with the verdict ACCEPTED, whose sequences and positions are consecutive">
+        <field name="token" id="1" type="int64" description="Of the writes"/>
+        <field name="sequence" id="2" type="int64" description="Of the first write"/>
+        <field name="generation" id="3" type="int64" description="Generation of the records"/>
+        <field name="position" id="4" type="int64" description="Position of the first record"/>
+        <field name="handle" id="5" type="int32" description="Of the writes"/>
+        <field name="count" id="6" type="int32" description="The number of writes, at least 2"/>
     </sbe:message>
 
     <!-- client to sequencer -->

@@ -40,6 +40,9 @@ public final class WireLimits {
     /** Most payload bytes of a batch. */
     public static final int BATCH_LENGTH_MAX = 1024 * 1024;
 
+    /** Most writes of a {@code WriteRun}. */
+    public static final int WRITE_RUN_COUNT_MAX = 64;
+
     /** In place of an offset: not known, or in an {@code Append}, no condition. */
     public static final long NO_OFFSET = -1;
 

@@ -17,7 +17,9 @@ import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.TrimDecoder;
 import io.fencegate.codecs.wire.UseOffsetsDecoder;
+import io.fencegate.codecs.wire.UseWriteRunsDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
+import io.fencegate.codecs.wire.WriteRunDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The template IDs of gateway requests, by which a {@code RequestRefused} names the request that it refuses. */
@@ -54,6 +56,10 @@ public final class WireTemplates {
 
     public static final int LIST_RESOURCES = ListResourcesDecoder.TEMPLATE_ID;
     public static final int OPEN_AND_WRITE = OpenAndWriteDecoder.TEMPLATE_ID;
+
+    public static final int USE_WRITE_RUNS = UseWriteRunsDecoder.TEMPLATE_ID;
+
+    public static final int WRITE_RUN = WriteRunDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

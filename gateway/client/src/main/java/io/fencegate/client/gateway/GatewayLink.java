@@ -148,6 +148,16 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     /**
+     * Sets whether the writes that are offered next may wait for a duty cycle, so that a pipeline's writes share frames.
+     * Allow it only if a duty cycle is certain to follow soon.
+     */
+    public void allowDelay(final boolean isAllowed) {
+        if (session != null) {
+            session.allowDelay(isAllowed);
+        }
+    }
+
+    /**
      * Makes a writer open again if the session was not polled for a while. The session may have ended unnoticed, and a
      * write to it would be in doubt. Returns whether there was such a pause.
      */

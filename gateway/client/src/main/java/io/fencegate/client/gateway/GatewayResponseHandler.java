@@ -18,6 +18,9 @@ interface GatewayResponseHandler {
 
     void onWriteAccepted(int handle, long token, long sequence, Verdict verdict, long generation, long position);
 
+    /** The sequence and the position are those of the first write. Both rise by one for each further write. */
+    void onWriteRunAccepted(int handle, long token, long sequence, int count, long generation, long position);
+
     void onWriteRefused(
             int handle,
             long token,

@@ -34,6 +34,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long HELLO_CORRELATION_ID = 1;
 
+    /** With fewer pending requests, a session is not pipelining, and each write is sent at once. */
+    private static final int PIPELINE_PENDING_MIN = 32;
+
     private final Long2ObjectHashMap<WriterSession> writerByOpen = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<WriterSession> writerByTrim = new Long2ObjectHashMap<>();
     private final WriterRoutes routes = new WriterRoutes();
@@ -45,6 +48,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private final boolean isMember;
     private RequestPublisher publisher;
     private AppendPublisher appends;
+    private WriteRunPublisher runs;
     private GatewaySessionState state = GatewaySessionState.CONNECTING;
     private long correlationId = HELLO_CORRELATION_ID;
     private long readId;
@@ -63,6 +67,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private boolean isCloseSupported = true;
     private boolean isPendingWriteSupported = true;
     private boolean isOpenAndWriteSupported = true;
+    private boolean isWriteRunSupported;
+    private boolean mayDelayWrites;
+
+    /** The number of responses by which any refusal of {@code UseWriteRuns} has arrived, or 0 until that is sent. */
+    private long responsesAfterUseWriteRuns;
 
     private record Close(int handle, long token) {}
 
@@ -115,7 +124,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         if (state == GatewaySessionState.LOST || publisher == null && !isAdded()) {
             return 0;
         }
-        final int workCount = connection.poll();
+        final int workCount = sendDelayedWrites() + connection.poll();
         if (state == GatewaySessionState.CONNECTING && connection.canSend()) {
             return workCount + sendHello();
         }
@@ -131,6 +140,15 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             return workCount + (onOffered(publisher.keepAlive(clientId)) ? 1 : 0);
         }
         return workCount;
+    }
+
+    private int sendDelayedWrites() {
+        return isActive() && !runs.isEmpty() && runs.flush() ? 1 : 0;
+    }
+
+    /** Sets whether a pipelined write may wait until the next {@link #poll}, to share a frame with later ones. */
+    void allowDelay(final boolean isAllowed) {
+        mayDelayWrites = isAllowed;
     }
 
     /**
@@ -151,6 +169,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         if (requests != null) {
             publisher = new RequestPublisher(requests);
             appends = new AppendPublisher(requests, this::onOffered);
+            runs = new WriteRunPublisher(requests, this::onOffered);
         }
         return publisher != null;
     }
@@ -179,12 +198,25 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!hasCapacity()
-                || !onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length))) {
-            return false;
+        final boolean isPipelined = pending >= PIPELINE_PENDING_MIN;
+        if (isPipelined && responsesAfterUseWriteRuns == 0) {
+            offerUseWriteRuns();
         }
-        pending++;
-        return true;
+        final boolean isTaken = isPipelined && mayDelayWrites && isWriteRunSupported && runs.isShort(length)
+                ? hasResponseSlot() && runs.tryAdd(handle, token, sequence, payloadCrc, buffer, offset, length)
+                : hasCapacity()
+                        && onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length));
+        if (isTaken) {
+            pending++;
+        }
+        return isTaken;
+    }
+
+    /** Only a session that pipelines asks, because an earlier release counts the message as malformed. */
+    private void offerUseWriteRuns() {
+        if (hasCapacity() && onOffered(publisher.useWriteRuns())) {
+            responsesAfterUseWriteRuns = responses + pending + 1;
+        }
     }
 
     @Override
@@ -293,9 +325,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
     }
 
-    /** Returns whether none is left. An open must not overtake a close of the same fence, nor a close a batch. */
+    /** Returns whether none is left. An open must not overtake a close of the same fence, nor a close a write. */
     private boolean flushCloses() {
-        if (appends.isIncomplete()) {
+        if (appends.isIncomplete() || !runs.flush()) {
             return false;
         }
         while (!closes.isEmpty()
@@ -317,19 +349,28 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return true;
     }
 
+    /** Returns whether a request may be sent now. It first sends the delayed writes, which nothing may overtake. */
     private boolean hasCapacity() {
+        return hasResponseSlot() && runs.flush();
+    }
+
+    private boolean hasResponseSlot() {
         return state == GatewaySessionState.ACTIVE
                 && !isUseOffsetsDue
                 && !appends.isIncomplete()
                 && pending < Math.max(1, responsesPendingMax - preambleSlots());
     }
 
-    /** Until another response has come, an old gateway's refusals of the preamble may occupy response slots. */
+    /**
+     * Until a later request has its response, an old gateway's refusals of the preamble and of {@code UseWriteRuns} may
+     * occupy response slots.
+     */
     private int preambleSlots() {
+        final int slots = responses < responsesAfterUseWriteRuns ? 1 : 0;
         if (hasServed()) {
-            return 0;
+            return slots;
         }
-        return label.isEmpty() ? 1 : 2;
+        return slots + (label.isEmpty() ? 1 : 2);
     }
 
     private boolean onOffered(final long position) {
@@ -437,7 +478,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Sends {@code Goodbye} if the session is active, and closes both streams. */
     @Override
     public void close() {
-        if (state == GatewaySessionState.ACTIVE && !onOffered(publisher.goodbye(clientId))) {
+        if (state == GatewaySessionState.ACTIVE && !(runs.flush() && onOffered(publisher.goodbye(clientId)))) {
             lossReason = "goodbye=unsent";
         }
         lose("closed=true");
@@ -524,6 +565,24 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         @Override
+        public void onWriteRunAccepted(
+                final int handle,
+                final long token,
+                final long sequence,
+                final int count,
+                final long generation,
+                final long position) {
+            if (count > pending) {
+                lose("unexpected=WriteRunAccepted handle=" + handle + " count=" + count);
+                return;
+            }
+            isWriteRunSupported = true;
+            for (int i = 0; i < count && !isLost(); i++) {
+                onWriteAccepted(handle, token, sequence + i, Verdict.ACCEPTED, generation, position + i);
+            }
+        }
+
+        @Override
         public void onWriteRefused(
                 final int handle,
                 final long token,
@@ -589,7 +648,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             }
             if (templateId == IdentifyEncoder.TEMPLATE_ID
                     || templateId == WireTemplates.PIN
-                    || templateId == WireTemplates.USE_OFFSETS) {
+                    || templateId == WireTemplates.USE_OFFSETS
+                    || templateId == WireTemplates.USE_WRITE_RUNS) {
                 // Earlier releases do not know these, which are not counted as pending.
                 return;
             }

@@ -20,6 +20,7 @@ import io.fencegate.codecs.wire.PinEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.TrimEncoder;
 import io.fencegate.codecs.wire.UseOffsetsEncoder;
+import io.fencegate.codecs.wire.UseWriteRunsEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
@@ -55,6 +56,7 @@ final class RequestPublisher {
     private final CloseEncoder close = new CloseEncoder();
     private final PinEncoder pin = new PinEncoder();
     private final UseOffsetsEncoder useOffsets = new UseOffsetsEncoder();
+    private final UseWriteRunsEncoder useWriteRuns = new UseWriteRunsEncoder();
     private final TrimEncoder trim = new TrimEncoder();
     private final AppendRecords records = new AppendRecords();
     private final BufferClaim claim = new BufferClaim();
@@ -93,6 +95,11 @@ final class RequestPublisher {
     long useOffsets() {
         useOffsets.wrapAndApplyHeader(buffer, 0, header);
         return offer(useOffsets.encodedLength());
+    }
+
+    long useWriteRuns() {
+        useWriteRuns.wrapAndApplyHeader(buffer, 0, header);
+        return offer(useWriteRuns.encodedLength());
     }
 
     long open(final long correlationId, final Grant grant) {

@@ -19,6 +19,7 @@ import io.fencegate.codecs.wire.TrimmedDecoder;
 import io.fencegate.codecs.wire.WelcomeDecoder;
 import io.fencegate.codecs.wire.WriteAcceptedDecoder;
 import io.fencegate.codecs.wire.WriteRefusedDecoder;
+import io.fencegate.codecs.wire.WriteRunAcceptedDecoder;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
@@ -35,6 +36,7 @@ final class ResponseDecoder implements FragmentHandler {
     private final OpenedAndWrittenDecoder written = new OpenedAndWrittenDecoder();
     private final OpenRefusedDecoder openRefused = new OpenRefusedDecoder();
 
+    private final WriteRunAcceptedDecoder runAccepted = new WriteRunAcceptedDecoder();
     private final WriteRefusedDecoder refused = new WriteRefusedDecoder();
     private final LastRecordDecoder lastRecord = new LastRecordDecoder();
     private final LastRecordWithOffsetDecoder lastRecordWithOffset = new LastRecordWithOffsetDecoder();
@@ -75,6 +77,8 @@ final class ResponseDecoder implements FragmentHandler {
         switch (header.templateId()) {
             case WriteAcceptedDecoder.TEMPLATE_ID:
                 return !isShorterThan(WriteAcceptedDecoder.BLOCK_LENGTH) && onWriteAccepted(buffer, body);
+            case WriteRunAcceptedDecoder.TEMPLATE_ID:
+                return onWriteRunAccepted(buffer, body);
             case WriteRefusedDecoder.TEMPLATE_ID:
                 return onWriteRefused(buffer, body);
             case WelcomeDecoder.TEMPLATE_ID:
@@ -118,6 +122,19 @@ final class ResponseDecoder implements FragmentHandler {
                 verdict,
                 buffer.getLong(body + WriteAcceptedDecoder.generationEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
                 buffer.getLong(body + WriteAcceptedDecoder.positionEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER));
+        return true;
+    }
+
+    private boolean onWriteRunAccepted(final DirectBuffer buffer, final int body) {
+        if (isShorterThan(WriteRunAcceptedDecoder.BLOCK_LENGTH)) {
+            return false;
+        }
+        final WriteRunAcceptedDecoder run = runAccepted.wrap(buffer, body, header.blockLength(), header.version());
+        if (run.count() < 2) {
+            return false;
+        }
+        handler.onWriteRunAccepted(
+                run.handle(), run.token(), run.sequence(), run.count(), run.generation(), run.position());
         return true;
     }
 

@@ -16,6 +16,7 @@ import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.WelcomeEncoder;
 import io.fencegate.codecs.wire.WriteAcceptedEncoder;
 import io.fencegate.codecs.wire.WriteRefusedEncoder;
+import io.fencegate.codecs.wire.WriteRunAcceptedEncoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ class ResponseDecoderTest {
         "OPENED, opened 7 handle=3 token=9 S=4 crc=-2 last=9/4/2/88",
         "OPEN_REFUSED, openRefused 7 STALE_TOKEN fence=12 client=5 proof=77",
         "ACCEPTED, accepted 3/9/4 DUPLICATE 2/88",
+        "RUN_ACCEPTED, runAccepted 3/9/4+5 2/88",
         "REFUSED, refused 3/9/4 SEQUENCE_GAP fence=12 client=5 expected=2",
         "RECORD, record 7 9/4/2/88 crc=-2 length=5",
         "OPENED_WITH_OFFSETS, opened 7 handle=3 token=9 S=4 crc=-2 last=9/4/2/88 base=-3",
@@ -106,6 +108,7 @@ class ResponseDecoderTest {
             "OPENED",
             "OPEN_REFUSED",
             "ACCEPTED",
+            "RUN_ACCEPTED",
             "REFUSED",
             "RECORD",
             "REQUEST_REFUSED",
@@ -125,10 +128,29 @@ class ResponseDecoderTest {
         }
     }
 
+    @Test
+    void aRunOfFewerThanTwoWritesIsUnreadable() {
+        adapter.onFragment(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodeRunAccepted(1), null);
+        assertTrue(lines.told.get(0).startsWith("unreadable"), lines.told.get(0));
+    }
+
+    private int encodeRunAccepted(final int count) {
+        return new WriteRunAcceptedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(9)
+                .sequence(4)
+                .generation(2)
+                .position(88)
+                .handle(3)
+                .count(count)
+                .encodedLength();
+    }
+
     private int encode(final String name) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         final int bodyLength = switch (name) {
             case "OPENED_WITH_OFFSETS", "RECORD_WITH_OFFSET", "TRIMMED" -> encodeWithOffsets(name);
+            case "RUN_ACCEPTED" -> encodeRunAccepted(5);
             case "WELCOME" ->
                 new WelcomeEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)
@@ -309,6 +331,18 @@ class ResponseDecoderTest {
                 final long generation,
                 final long position) {
             told.add("accepted " + handle + "/" + token + "/" + sequence + " " + verdict + " " + generation + "/"
+                    + position);
+        }
+
+        @Override
+        public void onWriteRunAccepted(
+                final int handle,
+                final long token,
+                final long sequence,
+                final int count,
+                final long generation,
+                final long position) {
+            told.add("runAccepted " + handle + "/" + token + "/" + sequence + "+" + count + " " + generation + "/"
                     + position);
         }
 

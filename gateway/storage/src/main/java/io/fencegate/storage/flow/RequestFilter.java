@@ -20,7 +20,7 @@ public enum RequestFilter {
     /** Returns false if a request of this template, and so all later ones of its session, must stay unread. */
     public boolean accepts(final int templateId) {
         return switch (templateId) {
-            case WireTemplates.WRITE, WireTemplates.APPEND, WireTemplates.TRIM -> this == ALL;
+            case WireTemplates.WRITE, WireTemplates.WRITE_RUN, WireTemplates.APPEND, WireTemplates.TRIM -> this == ALL;
             case WireTemplates.OPEN, WireTemplates.OPEN_AND_WRITE -> this != NO_RECORD;
             default -> true;
         };

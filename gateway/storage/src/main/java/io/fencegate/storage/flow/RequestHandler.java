@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * valid only during the call.
  *
  * <p>The session has room for one response. A hello, open, write, trim, read, malformed message or last part of a
- * batch always queues one; the other requests do so only if they are refused.
+ * batch always queues one, and a run one for each of its writes; the other requests do so only if they are refused.
  */
 public interface RequestHandler {
     /**
@@ -60,6 +60,22 @@ public interface RequestHandler {
      * Handles a write. If its payload is longer than any that can be accepted, the buffer holds only its first part.
      */
     void onWrite(Session session, WriteRequest write);
+
+    /** Handles a client's permission to accept several writes in one response. By default it is refused as malformed. */
+    default void onUseWriteRuns(final Session session) {
+        onMalformed(session, 0, WireTemplates.USE_WRITE_RUNS);
+    }
+
+    /**
+     * Handles several writes, each as {@link #onWrite} does. By default they are refused as one malformed request. {@link
+     * GatewayRules#recordsMax()} may fall by one for each response that this queues.
+     *
+     * @return false if the rest has to wait for room, and the run must be passed again before any later request
+     */
+    default boolean onWriteRun(final Session session, final WriteRunRequest run) {
+        onMalformed(session, 0, WireTemplates.WRITE_RUN);
+        return true;
+    }
 
     /** Handles a client's request for the responses that carry offsets. By default it is refused as malformed. */
     default void onUseOffsets(final Session session) {

@@ -165,6 +165,26 @@ final class RequestProcessor implements RequestHandler {
     }
 
     @Override
+    public void onUseWriteRuns(final Session session) {
+        if (!refusesBeforeHello(session, WireTemplates.USE_WRITE_RUNS)) {
+            session.answers().useRuns();
+        }
+    }
+
+    @Override
+    public boolean onWriteRun(final Session session, final WriteRunRequest run) {
+        if (refusesBeforeHello(session, WireTemplates.WRITE_RUN)) {
+            return true;
+        }
+        run.skip(session.runWritesDecided());
+        while (run.hasNext() && session.isRead() && recorder.recordsMax() > 0) {
+            onWrite(session, run.next());
+        }
+        session.runWritesDecided(run.hasNext() ? run.index() : 0);
+        return !run.hasNext();
+    }
+
+    @Override
     public void onUseOffsets(final Session session) {
         if (!refusesBeforeHello(session, WireTemplates.USE_OFFSETS)) {
             session.useOffsets();

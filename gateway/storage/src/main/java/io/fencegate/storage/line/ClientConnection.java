@@ -31,6 +31,9 @@ final class ClientConnection extends FrameReader implements SessionConnection {
     private RequestFilter filter = RequestFilter.ALL;
     private long pollAtNs;
 
+    /** The number of pending responses at which the current poll ends. */
+    private int responsesMax;
+
     /** Never read: it keeps the compiler from dropping the loads. */
     private int prefetched;
 
@@ -69,15 +72,21 @@ final class ClientConnection extends FrameReader implements SessionConnection {
             filter = allowed;
             assembler.filter(allowed);
         }
-        final int fragments = poll(limit);
-        if (fragments > 1 && fragments < limit && transport == EventLoopAgent.IPC) {
+        // Each write of a run counts against the limit, because each may take room in the journal.
+        final int responsesBefore = session.answers().size();
+        responsesMax = responsesBefore + limit;
+        final int requests = Math.max(poll(limit), session.answers().size() - responsesBefore);
+        if (requests > 1 && requests < limit && transport == EventLoopAgent.IPC) {
             pollAtNs = nowNs + BATCH_NS;
         }
-        return fragments;
+        return requests;
     }
 
     @Override
     protected Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (session.answers().size() >= responsesMax) {
+            return Action.ABORT;
+        }
         if (length > WireLimits.CACHE_LINE_LENGTH) {
             // The client's core owns these cache lines. Loading them all now overlaps the misses.
             prefetched = buffer.getByte(offset + length / 2) + buffer.getByte(offset + length - 1);

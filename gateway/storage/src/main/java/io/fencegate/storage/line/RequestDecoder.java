@@ -21,12 +21,15 @@ import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.TrimDecoder;
 import io.fencegate.codecs.wire.UseOffsetsDecoder;
+import io.fencegate.codecs.wire.UseWriteRunsDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
+import io.fencegate.codecs.wire.WriteRunDecoder;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.flow.AppendRequest;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.TrimRequest;
+import io.fencegate.storage.flow.WriteRunRequest;
 import io.fencegate.storage.session.Session;
 import org.agrona.DirectBuffer;
 
@@ -58,6 +61,8 @@ final class RequestDecoder {
     private final ReadByHandleDecoder readByHandle = new ReadByHandleDecoder();
     private final OpenRequest openRequest = new OpenRequest();
     private final WriteRequest writeRequest = new WriteRequest();
+    private final WriteRunDecoder writeRun = new WriteRunDecoder();
+    private final WriteRunRequest writeRunRequest = new WriteRunRequest();
     private final AppendDecoder append = new AppendDecoder();
     private final TrimDecoder trim = new TrimDecoder();
     private final AppendRequest appendRequest = new AppendRequest();
@@ -128,6 +133,11 @@ final class RequestDecoder {
             handler.onMalformed(session, 0, templateId);
         } else if (templateId == HelloDecoder.TEMPLATE_ID) {
             onHello(session, buffer, body, bodyLength);
+        } else if (templateId == WriteRunDecoder.TEMPLATE_ID) {
+            if (lengthSent == length && tryDecodeWriteRun(buffer, body, bodyLength)) {
+                return handler.onWriteRun(session, writeRunRequest) ? Action.CONTINUE : Action.ABORT;
+            }
+            handler.onMalformed(session, 0, templateId);
         } else if (templateId == AppendDecoder.TEMPLATE_ID) {
             return onAppend(session, buffer, body, bodyLength, lengthSent > length);
         } else if (templateId == OpenDecoder.TEMPLATE_ID) {
@@ -197,9 +207,32 @@ final class RequestDecoder {
             handler.onGoodbye(session);
         } else if (templateId == UseOffsetsDecoder.TEMPLATE_ID && isBlock(UseOffsetsDecoder.BLOCK_LENGTH, bodyLength)) {
             handler.onUseOffsets(session);
+        } else if (templateId == UseWriteRunsDecoder.TEMPLATE_ID
+                && isBlock(UseWriteRunsDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onUseWriteRuns(session);
         } else {
             handler.onMalformed(session, 0, templateId);
         }
+    }
+
+    private boolean tryDecodeWriteRun(final DirectBuffer buffer, final int body, final int bodyLength) {
+        final int blockLength = actingLength(WriteRunDecoder.BLOCK_LENGTH);
+        if (!endsWithRecords(buffer, body, blockLength, bodyLength)) {
+            return false;
+        }
+        writeRun.wrap(buffer, body, blockLength, header.version());
+        return writeRunRequest
+                .header(writeRun.handle(), writeRun.token(), writeRun.sequence())
+                .tryWrap(buffer, body + blockLength + PAYLOAD_HEAD, bodyLength - blockLength - PAYLOAD_HEAD);
+    }
+
+    /** Returns whether the message consists of a block of this length and one field of packed records. */
+    private boolean endsWithRecords(
+            final DirectBuffer buffer, final int body, final int blockLength, final int bodyLength) {
+        final int recordsLength = bodyLength - blockLength - PAYLOAD_HEAD;
+        return header.blockLength() == blockLength
+                && recordsLength >= 0
+                && recordsLength == buffer.getInt(body + blockLength, AppendDecoder.BYTE_ORDER);
     }
 
     private Action onAppend(
@@ -221,9 +254,7 @@ final class RequestDecoder {
     private boolean tryDecodeAppend(final DirectBuffer buffer, final int body, final int bodyLength) {
         final int blockLength = actingLength(AppendDecoder.BLOCK_LENGTH);
         final int recordsLength = bodyLength - blockLength - PAYLOAD_HEAD;
-        if (header.blockLength() != blockLength
-                || recordsLength < 0
-                || recordsLength != buffer.getInt(body + blockLength, AppendDecoder.BYTE_ORDER)) {
+        if (!endsWithRecords(buffer, body, blockLength, bodyLength)) {
             return false;
         }
         append.wrap(buffer, body, blockLength, header.version());

@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.PayloadEncodingEncoder;
 import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.WelcomeEncoder;
 import io.fencegate.codecs.wire.WriteAcceptedEncoder;
+import io.fencegate.codecs.wire.WriteRunAcceptedEncoder;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Verdict;
@@ -38,6 +39,7 @@ final class ResponsePublisher implements Outlet {
     private final WelcomeEncoder welcome = new WelcomeEncoder();
     private final OpenedEncoder opened = new OpenedEncoder();
     private final WriteAcceptedEncoder writeAccepted = new WriteAcceptedEncoder();
+    private final WriteRunAcceptedEncoder writeRunAccepted = new WriteRunAcceptedEncoder();
     private final LastRecordEncoder lastRecord = new LastRecordEncoder();
     private final OpenedWithOffsetsEncoder openedWithOffsets = new OpenedWithOffsetsEncoder();
     private final LastRecordWithOffsetEncoder lastRecordWithOffset = new LastRecordWithOffsetEncoder();
@@ -77,9 +79,11 @@ final class ResponsePublisher implements Outlet {
 
     @Override
     public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
-        return response.kind() == AnswerKind.WRITE_ACCEPTED
-                ? writeAccepted(response)
-                : onOther(session, response, durablePosition);
+        if (response.kind() != AnswerKind.WRITE_ACCEPTED) {
+            return onOther(session, response, durablePosition);
+        }
+        final int count = session.answers().runLength();
+        return count == 1 ? writeAccepted(response) : writeRunAccepted(response, count);
     }
 
     private Result onOther(final Session session, final Answer response, final long durablePosition) {
@@ -111,6 +115,22 @@ final class ResponsePublisher implements Outlet {
                 .position(response.record().position())
                 .handle(response.handle())
                 .verdict((short) response.verdict().code());
+        claim.commit();
+        return Result.SENT;
+    }
+
+    private Result writeRunAccepted(final Answer first, final int count) {
+        if (!tryClaim(WriteRunAcceptedEncoder.BLOCK_LENGTH)) {
+            return Result.BLOCKED;
+        }
+        writeRunAccepted
+                .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
+                .token(first.token())
+                .sequence(first.sequence())
+                .generation(first.record().generation())
+                .position(first.record().position())
+                .handle(first.handle())
+                .count(count);
         claim.commit();
         return Result.SENT;
     }

@@ -207,6 +207,20 @@ public final class Answer {
         return positionNeeded <= durablePosition && fenceOffsetNeeded <= fenceOffsetSynced;
     }
 
+    /** Returns whether this accepts the write and the record that come {@code distance} after those of {@code first}. */
+    boolean continuesRun(final Answer first, final int distance) {
+        return isNewlyAccepted()
+                && handle == first.handle
+                && token == first.token
+                && sequence == first.sequence + distance
+                && record().generation() == first.record().generation()
+                && record().position() == first.record().position() + distance;
+    }
+
+    boolean isNewlyAccepted() {
+        return kind == AnswerKind.WRITE_ACCEPTED && verdict == Verdict.ACCEPTED;
+    }
+
     public AnswerKind kind() {
         return kind;
     }

@@ -12,6 +12,8 @@ public final class ResponseQueue {
     private int head;
     private int count;
     private boolean isBlocked;
+    private boolean usesRuns;
+    private int runLength = 1;
 
     /** Creates a queue for {@code capacity} pending responses, which must be positive. */
     public ResponseQueue(final int capacity) {
@@ -68,6 +70,19 @@ public final class ResponseQueue {
         }
     }
 
+    /** From now on, offers only the first of several consecutive acceptances. See {@link #runLength()}. */
+    public void useRuns() {
+        usesRuns = true;
+    }
+
+    /**
+     * Returns how many responses the sink must send for the one that it is being offered. If there are several, they
+     * accept one writer's writes, with consecutive sequences and positions.
+     */
+    public int runLength() {
+        return runLength;
+    }
+
     /**
      * Offers responses to a sink, oldest first, until one is not ready or is not sent.
      *
@@ -84,16 +99,27 @@ public final class ResponseQueue {
             if (!response.isReady(durablePosition, fenceOffsetSynced)) {
                 break;
             }
+            runLength = usesRuns && response.isNewlyAccepted() ? readyRunLength(durablePosition, fenceOffsetSynced) : 1;
             final Outlet.Result result = sink.onAnswer(session, response, durablePosition);
             if (result != Outlet.Result.SENT) {
                 isBlocked = result == Outlet.Result.BLOCKED;
                 break;
             }
-            head = head + 1 == slots.length ? 0 : head + 1;
-            count--;
-            released++;
+            head = at(runLength);
+            count -= runLength;
+            released += runLength;
         }
         return released;
+    }
+
+    private int readyRunLength(final long durablePosition, final long fenceOffsetSynced) {
+        int length = 1;
+        while (length < count
+                && slots[at(length)].continuesRun(slots[head], length)
+                && slots[at(length)].isReady(durablePosition, fenceOffsetSynced)) {
+            length++;
+        }
+        return length;
     }
 
     /** {@return whether the last {@link #release} stopped at back pressure} */

@@ -25,6 +25,7 @@ public final class Session {
     private long clientId;
     private long pinnedToken;
     private int protocolVersion;
+    private int runWritesDecided;
     private boolean usesOffsets;
     private long helloAwaitedNs;
     private long activityNs;
@@ -177,6 +178,16 @@ public final class Session {
     /** {@return the batch whose parts are arriving; always the same object} */
     public BatchProgress batch() {
         return batch;
+    }
+
+    /** Returns how many writes have been decided of a {@code WriteRun} whose rest waits for room; otherwise 0. */
+    public int runWritesDecided() {
+        return runWritesDecided;
+    }
+
+    /** Records how far a {@code WriteRun} has been decided, or 0 once all of it has. */
+    public void runWritesDecided(final int count) {
+        runWritesDecided = count;
     }
 
     /** Notes that the client reads the responses that carry offsets. */

@@ -33,6 +33,7 @@ class ClientConnectionTest {
 
     private ExclusivePublication client;
     private ClientConnection connection;
+    private int responsesPerRequest;
 
     @Test
     void onlyAPipelineThatIsReadToItsEndPauses() {
@@ -52,21 +53,40 @@ class ClientConnectionTest {
         }
     }
 
+    @Test
+    void aPollEndsOnceItsRequestsHaveQueuedAsManyResponsesAsItsLimit() {
+        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
+                        .aeronDirectoryName(directory.resolve("aeron").toString())
+                        .threadingMode(ThreadingMode.SHARED));
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            connect(aeron);
+            responsesPerRequest = LIMIT - 1;
+
+            assertEquals(2 * responsesPerRequest, sendAndPoll(3));
+            assertEquals(responsesPerRequest, sendAndPoll(0));
+        }
+    }
+
     private void connect(final Aeron aeron) {
         final Subscription requests = aeron.addSubscription(CHANNEL, 1);
         client = aeron.addExclusivePublication(CHANNEL, 1);
         while (!requests.isConnected() || client.availableWindow() <= 0) {
             Thread.yield();
         }
-        final RequestHandler ignoring = (RequestHandler) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {RequestHandler.class}, (proxy, method, arguments) -> null);
+        final RequestHandler handler = (RequestHandler) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {RequestHandler.class}, (proxy, method, arguments) -> {
+                    for (int i = 0; i < responsesPerRequest; i++) {
+                        connection.session().answers().add();
+                    }
+                    return null;
+                });
         final ClientChannel channel = new ClientChannel(
                 requests.imageAtIndex(0),
                 aeron.addExclusivePublication(CHANNEL, 2),
                 new Session(SessionLimits.DEFAULT, 0),
                 null);
         connection = new ClientConnection(
-                channel, new RequestDecoder(ignoring), new ResponseTarget(), new Handover(1), clock);
+                channel, new RequestDecoder(handler), new ResponseTarget(), new Handover(1), clock);
     }
 
     private int sendAndPoll(final int count) {

@@ -16,6 +16,7 @@ import io.fencegate.codecs.wire.TrimmedDecoder;
 import io.fencegate.codecs.wire.WelcomeDecoder;
 import io.fencegate.codecs.wire.WriteAcceptedDecoder;
 import io.fencegate.codecs.wire.WriteRefusedDecoder;
+import io.fencegate.codecs.wire.WriteRunAcceptedDecoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -98,6 +99,8 @@ final class Reply {
                 return new Reply("WriteRefused", Verdict.ofCode(refused.verdict()), numbers, null);
             case LastRecordDecoder.TEMPLATE_ID:
                 return lastRecord(new LastRecordDecoder().wrap(buffer, body, block, version), numbers);
+            case WriteRunAcceptedDecoder.TEMPLATE_ID:
+                return runAccepted(new WriteRunAcceptedDecoder().wrap(buffer, body, block, version), numbers);
             case RequestRefusedDecoder.TEMPLATE_ID:
                 final RequestRefusedDecoder request = new RequestRefusedDecoder().wrap(buffer, body, block, version);
                 numbers.put("correlationId", request.correlationId());
@@ -106,6 +109,16 @@ final class Reply {
             default:
                 return withOffset(header.templateId(), buffer, body, block, numbers);
         }
+    }
+
+    private static Reply runAccepted(final WriteRunAcceptedDecoder run, final Map<String, Long> numbers) {
+        numbers.put("token", run.token());
+        numbers.put("sequence", run.sequence());
+        numbers.put("generation", run.generation());
+        numbers.put("position", run.position());
+        numbers.put("handle", (long) run.handle());
+        numbers.put("count", (long) run.count());
+        return new Reply("WriteRunAccepted", Verdict.ACCEPTED, numbers, null);
     }
 
     private static Reply withOffset(

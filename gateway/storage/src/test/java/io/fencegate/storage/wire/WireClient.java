@@ -23,7 +23,9 @@ import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.codecs.wire.TrimEncoder;
 import io.fencegate.codecs.wire.UseOffsetsEncoder;
+import io.fencegate.codecs.wire.UseWriteRunsEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
+import io.fencegate.codecs.wire.WriteRunEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -171,6 +173,28 @@ final class WireClient implements AutoCloseable {
                 .resource(resource)
                 .putRecords(records, 0, records.capacity())
                 .limit();
+    }
+
+    /** Encodes a run of equal writes, to be sent whole or cut short. Returns its length. */
+    int encodeWriteRun(final int handle, final long token, final long sequence, final int count, final byte[] payload) {
+        final UnsafeBuffer view = new UnsafeBuffer(payload);
+        final UnsafeBuffer records = new UnsafeBuffer(new byte[count * (AppendRecords.HEAD_LENGTH + payload.length)]);
+        int end = 0;
+        while (end < records.capacity()) {
+            end = AppendRecords.put(records, end, crc.compute(view, 0, payload.length), view, 0, payload.length);
+        }
+        return new WriteRunEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(token)
+                .sequence(sequence)
+                .handle(handle)
+                .putRecords(records, 0, end)
+                .limit();
+    }
+
+    void sendUseWriteRuns() {
+        new UseWriteRunsEncoder().wrapAndApplyHeader(buffer, 0, header);
+        send(8);
     }
 
     void sendUseOffsets() {

@@ -347,7 +347,7 @@ public final class LockWriter implements Polled {
         if (hasPending() && newest() != null && newest().isBlockingAndConditional()) {
             return false;
         }
-        final long sequence = send(write.content);
+        final long sequence = send(write.content, write.future != null);
         if (sequence == OfferCode.TOO_LARGE) {
             throw write.content instanceof Batch batch
                     ? WriterErrors.tooLarge(session.grant(), batch, gateway)
@@ -384,17 +384,19 @@ public final class LockWriter implements Polled {
         }
     }
 
-    private long send(final Object content) {
+    private long send(final Object content, final boolean isAsync) {
         final UnsafeBuffer view = loop.payloadView();
         final boolean isOutermost = gateway.thread().enter();
         try {
             final SessionPort port = gateway.portForOffer(session);
+            gateway.allowDelay(isAsync);
             if (content instanceof byte[] payload) {
                 view.wrap(payload);
                 return session.offer(port, view, 0, payload.length);
             }
             return content == null ? session.offerDeletion(port) : session.offer(port, (Request) content);
         } finally {
+            gateway.allowDelay(false);
             view.wrap(ArrayUtil.EMPTY_BYTE_ARRAY);
             gateway.thread().exit(isOutermost);
         }

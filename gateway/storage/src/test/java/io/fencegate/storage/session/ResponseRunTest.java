@@ -1,0 +1,113 @@
+package io.fencegate.storage.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.core.grant.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which acceptances share one response. */
+class ResponseRunTest {
+    private final ResponseQueue queue = new ResponseQueue(4);
+    private final List<String> sent = new ArrayList<>();
+
+    @Test
+    void aSessionThatHasNotAskedGetsNoRun() {
+        accept(1, 2);
+        assertEquals(2, release(Long.MAX_VALUE, 0));
+        assertEquals(List.of("1+1", "2+1"), sent);
+    }
+
+    @Test
+    void aRunEndsBeforeARecordThatIsNotDurable() {
+        queue.useRuns();
+        accept(1, 4);
+        assertEquals(3, release(13, 0));
+        accept(5, 7);
+        assertEquals(4, release(17, 0));
+        assertEquals(List.of("1+3", "4+4"), sent, "the second run wraps around the queue");
+        assertEquals(0, queue.size());
+    }
+
+    @Test
+    void aRunEndsBeforeAResponseThatIsHeld() {
+        queue.useRuns();
+        accept(1, 3);
+        queue.holdNewest(1, 8);
+        assertEquals(2, release(Long.MAX_VALUE, 7));
+        assertEquals(List.of("1+2"), sent);
+    }
+
+    @Test
+    void aBlockedRunIsOfferedAgain() {
+        queue.useRuns();
+        accept(1, 2);
+        assertEquals(0, queue.release(null, Long.MAX_VALUE, 0, (session, response, durable) -> Outlet.Result.BLOCKED));
+        accept(3, 3);
+        assertEquals(3, release(Long.MAX_VALUE, 0));
+        assertEquals(List.of("1+3"), sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ACCEPTED,  7, 9, 2, 1, 12, 1",
+        "DUPLICATE, 7, 9, 2, 1, 12, 2",
+        "ACCEPTED,  8, 9, 2, 1, 12, 2",
+        "ACCEPTED,  7, 8, 2, 1, 12, 2",
+        "ACCEPTED,  7, 9, 3, 1, 12, 2",
+        "ACCEPTED,  7, 9, 2, 2, 12, 2",
+        "ACCEPTED,  7, 9, 2, 1, 13, 2"
+    })
+    void onlyTheNextWriteAtTheNextPositionJoins(
+            final Verdict verdict,
+            final int handle,
+            final long token,
+            final long sequence,
+            final long generation,
+            final long position,
+            final int messages) {
+        queue.useRuns();
+        accept(1, 1);
+        add(verdict, handle, token, sequence, generation, position);
+        assertEquals(2, release(Long.MAX_VALUE, 0));
+        assertEquals(messages, sent.size());
+    }
+
+    @Test
+    void aDuplicateStartsNoRun() {
+        queue.useRuns();
+        add(Verdict.DUPLICATE, 7, 9, 1, 1, 11);
+        accept(2, 3);
+        release(Long.MAX_VALUE, 0);
+        assertEquals(List.of("1+1", "2+2"), sent);
+    }
+
+    private void accept(final long first, final long last) {
+        for (long sequence = first; sequence <= last; sequence++) {
+            add(Verdict.ACCEPTED, 7, 9, sequence, 1, 10 + sequence);
+        }
+    }
+
+    private void add(
+            final Verdict verdict,
+            final int handle,
+            final long token,
+            final long sequence,
+            final long generation,
+            final long position) {
+        final Answer response = queue.reserve();
+        response.writeAccepted(verdict, handle, token, sequence, position);
+        response.record().set(generation, position, 1);
+        queue.add();
+    }
+
+    private int release(final long durablePosition, final long fenceOffsetSynced) {
+        return queue.release(null, durablePosition, fenceOffsetSynced, (session, response, durable) -> {
+            sent.add(response.sequence() + "+" + queue.runLength());
+            return Outlet.Result.SENT;
+        });
+    }
+}
