@@ -44,6 +44,11 @@ public final class WriteLoad implements AutoCloseable {
     private static final long REST_SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long REST_LOGS_NS = TimeUnit.MILLISECONDS.toNanos(150);
     private static final int WRITES_PER_LOCK_MAX = 12;
+
+    /** Enough pending writes for the session to use write runs. */
+    private static final int BURST_WRITES = 64;
+
+    private static final int SHORT_PAYLOAD_LENGTH_MAX = 100;
     private static final int PAYLOAD_LENGTH_MAX = 16 << 10;
 
     private final AtomicLong shortLivedLocks = new AtomicLong();
@@ -180,7 +185,7 @@ public final class WriteLoad implements AutoCloseable {
         }
         try (HeldLock held = connection.lock(resource.name()).acquire()) {
             if (random.nextBoolean()) {
-                pipeline(held, resource, count);
+                pipeline(held, resource, random.nextInt(8) == 0 ? BURST_WRITES : count);
             } else {
                 for (int i = 0; i < count; i++) {
                     final byte[] payload = nextPayload();
@@ -246,7 +251,7 @@ public final class WriteLoad implements AutoCloseable {
             final int count,
             final List<CompletableFuture<Void>> outcomes) {
         for (int i = 0; i < count; i++) {
-            final byte[] payload = nextPayload();
+            final byte[] payload = count == BURST_WRITES ? nextPayload(SHORT_PAYLOAD_LENGTH_MAX) : nextPayload();
             final Write write = resource.add(held.token(), StoredRecord.contentOf(payload));
             outcomes.add(held.writeAsync(payload).thenAccept(receipt -> onAcknowledged(write, receipt)));
         }
@@ -288,10 +293,14 @@ public final class WriteLoad implements AutoCloseable {
         }
     }
 
-    /** Returns text that no other write of this partition has, and that JSON need not escape. */
     private byte[] nextPayload() {
+        return nextPayload(random.nextBoolean() ? SHORT_PAYLOAD_LENGTH_MAX : PAYLOAD_LENGTH_MAX);
+    }
+
+    /** Returns text that no other write of this partition has, and that JSON need not escape. */
+    private byte[] nextPayload(final int paddingMax) {
         final byte[] number = (++payloads + "-").getBytes(StandardCharsets.US_ASCII);
-        final int length = number.length + random.nextInt(random.nextBoolean() ? 100 : PAYLOAD_LENGTH_MAX);
+        final int length = number.length + random.nextInt(paddingMax);
         final byte[] payload = Arrays.copyOf(number, length);
         Arrays.fill(payload, number.length, length, (byte) ('a' + random.nextInt(26)));
         return payload;
