@@ -828,6 +828,8 @@
             <properties>
                 <groups>system</groups>
                 <tests.excluded>full</tests.excluded>
+                <!-- CombinedIT alone may take 25 minutes, and shares its JVM with the other fault tests. -->
+                <test.fork.timeout>2100</test.fork.timeout>
             </properties>
         </profile>
         <profile>
