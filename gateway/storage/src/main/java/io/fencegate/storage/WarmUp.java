@@ -132,7 +132,14 @@ public final class WarmUp {
         run(aeronDirectory, writes, freeFloorBytes, () -> false);
     }
 
-    /** Like {@link #run(String, int, long)}, but omits the remaining writes once {@code shouldStop} is true. */
+    /**
+     * Like {@link #run(String, int, long)}, but can end early.
+     *
+     * @param aeronDirectory the directory of a running media driver
+     * @param writes the number of writes
+     * @param freeFloorBytes the disk reserve to leave free in the temporary directory's file system
+     * @param shouldStop once it is true, the remaining writes are omitted
+     */
     public static void run(
             final String aeronDirectory,
             final int writes,
