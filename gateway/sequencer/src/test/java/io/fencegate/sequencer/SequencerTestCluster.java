@@ -44,6 +44,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     private final UpkeepConfig upkeep;
     private final Queue<String> notices = new ConcurrentLinkedQueue<>();
     private SelfRepair repair = SelfRepair.NONE;
+    private IdleMode idleMode = IdleMode.SLEEP;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
     SequencerTestCluster(final int size, final Path directory) {
@@ -53,6 +54,13 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     /** With times of its own. */
     SequencerTestCluster(final int size, final Path directory, final SequencerTimings timings) {
         this(FreePorts.find("localhost", size), directory, timings, UpkeepConfig.DEFAULT);
+        startAll();
+    }
+
+    /** With nodes that idle in another way. */
+    SequencerTestCluster(final int size, final Path directory, final IdleMode idleMode) {
+        this(FreePorts.find("localhost", size), directory, TIMINGS, UpkeepConfig.DEFAULT);
+        this.idleMode = idleMode;
         startAll();
     }
 
@@ -106,7 +114,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
                 members,
                 new NodeStorage(directory(memberId), aeronDirectory(memberId), 0, NodeStorage.SEGMENT_LENGTH_MIN),
                 timings,
-                new SequencerConfig.Load(IdleMode.SLEEP, 20),
+                new SequencerConfig.Load(idleMode, 20),
                 new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of(KEY)),
                 upkeep);
     }

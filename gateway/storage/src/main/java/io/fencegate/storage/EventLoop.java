@@ -10,6 +10,7 @@ import io.fencegate.storage.line.EventLoopAgent;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -42,6 +43,9 @@ final class EventLoop implements Agent, AutoCloseable {
     private final DoorbellRinger backgroundDriverRinger;
     private final IdleStrategy idle;
 
+    /** Null unless this thread may run the sequencer. */
+    private final BorrowedSequencer sequencer;
+
     private boolean isPollingDriver;
     private long udpResponseNs;
     private long pollUntilNs;
@@ -64,6 +68,10 @@ final class EventLoop implements Agent, AutoCloseable {
         if (sleeps && localDriver != null) {
             localDriver.addWatcher(doorbell);
         }
+        // Any other strategy sleeps without notice.
+        sequencer = sleeps || idle instanceof BusySpinIdleStrategy
+                ? BorrowedSequencer.find(directory).orElse(null)
+                : null;
         pollUntilNs = agent.nowNs();
     }
 
@@ -88,11 +96,14 @@ final class EventLoop implements Agent, AutoCloseable {
         if (workCount > 0 && transports != 0) {
             onResponses(transports);
         }
-        return isPollingDriver ? workCount + localDriver.poll() : workCount;
+        return workCount + (isPollingDriver ? localDriver.poll() : 0) + (sequencer == null ? 0 : pollSequencer());
     }
 
     @Override
     public void onClose() {
+        if (sequencer != null) {
+            sequencer.giveBack();
+        }
         agent.onClose();
         if (isPollingDriver) {
             pollDriver(false);
@@ -111,6 +122,15 @@ final class EventLoop implements Agent, AutoCloseable {
             localDriver.removeWatcher(doorbell);
         }
         CloseHelper.closeAll(doorbell, driverRinger, backgroundDriverRinger);
+    }
+
+    /** A duty cycle that starts with the doorbell armed is the last before a sleep. */
+    private int pollSequencer() {
+        if (sleep.isArmed()) {
+            sequencer.giveBack();
+            return 0;
+        }
+        return sequencer.poll(agent.opens(), agent.nowNs());
     }
 
     private void onResponses(final int transports) {

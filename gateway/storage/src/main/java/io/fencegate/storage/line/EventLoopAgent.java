@@ -161,6 +161,11 @@ public final class EventLoopAgent implements Agent {
         return nowNs;
     }
 
+    /** Returns the number of opens that have been accepted since the start. */
+    public long opens() {
+        return counters.opens();
+    }
+
     @Override
     public int doWork() {
         int work;

@@ -64,6 +64,11 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
         return get(GatewayCounter.ANSWERS, verdict);
     }
 
+    /** Like {@link #answers} for accepted opens, but cheap enough for each duty cycle. The event loop's thread. */
+    long opens() {
+        return responses[Verdict.OPENED.code()].getPlain();
+    }
+
     /** Returns the value of a counter that has no verdicts. */
     public long get(final GatewayCounter counter) {
         return counters.get(counter).get();

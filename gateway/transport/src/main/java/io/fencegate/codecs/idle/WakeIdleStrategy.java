@@ -87,6 +87,11 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
         return isResting;
     }
 
+    /** Returns whether the thread sleeps after the current duty cycle, unless that finds work. */
+    public boolean isArmed() {
+        return isArmed;
+    }
+
     /** Returns whether the current duty cycle follows a timeout, so that any work it finds came without a wake-up. */
     public boolean hasTimedOut() {
         return hasTimedOut;

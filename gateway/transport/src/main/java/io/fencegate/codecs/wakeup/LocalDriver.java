@@ -3,6 +3,7 @@ package io.fencegate.codecs.wakeup;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.transport.driver.AgentLoan;
 import io.fencegate.transport.driver.CommandTraffic;
 import io.fencegate.transport.driver.SharedAgent;
 import java.io.File;
@@ -52,6 +53,7 @@ public final class LocalDriver {
     private final long standbyMs;
     private final DoorbellRinger gateway;
     private volatile Doorbell doorbell;
+    private volatile AgentLoan pollerLoan;
     private volatile boolean isStandingBy;
     private WakeIdleStrategy idle;
 
@@ -204,6 +206,16 @@ public final class LocalDriver {
     /** Returns whether another thread is polling the driver, so that its own thread is on standby. */
     public boolean isPolled() {
         return isStandingBy;
+    }
+
+    /** Offers the agent that polls this driver to the other threads of the process. */
+    public void offerPoller(final AgentLoan loan) {
+        pollerLoan = loan;
+    }
+
+    /** {@return the agent that polls this driver, if it may be borrowed} */
+    public Optional<AgentLoan> pollerLoan() {
+        return Optional.ofNullable(pollerLoan);
     }
 
     /** Adds the driver's receive sockets, present and future, to the doorbell of a polling thread. */

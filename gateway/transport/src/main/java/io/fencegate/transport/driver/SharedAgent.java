@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -71,14 +72,18 @@ public final class SharedAgent {
      * @param withinCycle waits inside a duty cycle, on whichever thread runs it
      */
     public IdleStrategy idleStrategy(final IntConsumer idle, final IntConsumer withinCycle) {
-        final IdleStrategy betweenCycles = idleStrategy(idle);
+        return chooseByCaller(idleStrategy(idle)::idle, withinCycle);
+    }
+
+    /** Like {@link #idleStrategy(IntConsumer, IntConsumer)}, but the agent stays locked between its duty cycles. */
+    public IdleStrategy chooseByCaller(final IntConsumer betweenCycles, final IntConsumer withinCycle) {
         return new WorkCountIdleStrategy(new IntConsumer() {
             private IntConsumer chosen;
 
             @Override
             public void accept(final int workCount) {
                 if (chosen == null) {
-                    chosen = isCalledByAgent() ? withinCycle : betweenCycles::idle;
+                    chosen = isCalledByAgent() ? withinCycle : betweenCycles;
                 }
                 chosen.accept(workCount);
             }
@@ -93,12 +98,17 @@ public final class SharedAgent {
 
     /** Runs one duty cycle on the calling thread if the agent is free. Returns its work count, or {@link #BUSY}. */
     public int tryInvoke() {
+        return tryInvoke(workCount -> workCount);
+    }
+
+    /** Like {@link #tryInvoke()}, but passes the work count through {@code then} before it frees the agent. */
+    int tryInvoke(final IntUnaryOperator then) {
         // An interrupt would close the files and sockets that the agent uses.
         if (Thread.currentThread().isInterrupted() || !tryLock()) {
             return BUSY;
         }
         try {
-            return failure == null ? agent.doWork() : BUSY;
+            return failure == null ? then.applyAsInt(agent.doWork()) : BUSY;
         } catch (final Throwable thrown) {
             failure = thrown;
             return BUSY;

@@ -93,6 +93,10 @@ abstract class SharedThreadStrategies extends ConsensusPollingStrategies {
         serviceEvents.wake();
     }
 
+    final boolean isClosing() {
+        return isClosing;
+    }
+
     /** Hands all agents back to their own threads. */
     final void wakeOthers() {
         consensusSignal.watchSockets(false);

@@ -6,8 +6,10 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
-import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.transport.driver.AgentLoan;
+import io.fencegate.transport.driver.SharedAgent;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -15,14 +17,19 @@ import org.agrona.concurrent.IdleStrategy;
  * Implements {@link IdlePolicy#WAKE} for a cluster of one: the consensus thread receives a command, appends it, records
  * it, commits it, applies it and sends the response, without a hand-off. Such a node has no heartbeat that a slow disk
  * could delay.
+ *
+ * <p>If the node does not sync, a gateway's event loop in the same process may borrow all of that.
  */
 final class SingleNodeIdleStrategies extends SharedThreadStrategies {
-    // Used by the consensus thread only.
+    private final boolean isSynced;
+
+    // Used only by the thread that runs the consensus module.
     private long commitPosition;
     private boolean hasSkippedDriver;
 
     SingleNodeIdleStrategies(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
         super(config, decorator, WakeIdleStrategy.REST_MAX_MS);
+        isSynced = config.storage().fileSyncLevel() > 0;
     }
 
     @Override
@@ -40,7 +47,7 @@ final class SingleNodeIdleStrategies extends SharedThreadStrategies {
         final boolean canBeRung = consensusSignal.listen(DoorbellAddress.ofConsensus(context.aeronDirectoryName()));
         final long sleepMaxMs = canBeRung ? WakeIdleStrategy.SLEEP_MAX_MS : 1;
         final WakeIdleStrategy idle = new WakeIdleStrategy(consensusSignal, WakeIdleStrategy.SPIN_NS).allowRest();
-        final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
+        final IntConsumer runOthersAndWait = workCount -> {
             if (isSteady(context)) {
                 final long committedBefore = commitPosition;
                 final int total = workCount + runOthers(context, workCount);
@@ -52,8 +59,29 @@ final class SingleNodeIdleStrategies extends SharedThreadStrategies {
                 wakeOthers();
                 idle.sleepAtMost(1).idle(workCount);
             }
-        });
-        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+        };
+
+        final SharedAgent consensus = new SharedAgent();
+        final AgentLoan loan = new AgentLoan(
+                consensus,
+                workCount -> mayLend(context) ? workCount + runOthers(context, workCount) : SharedAgent.BUSY);
+        if (!isSynced) {
+            driver.offerPoller(loan);
+        }
+        final IntConsumer betweenCycles = workCount -> {
+            runOthersAndWait.accept(workCount);
+            if (loan.isWanted() && mayLend(context)) {
+                idle.reset();
+                loan.lend();
+            }
+        };
+        return context.threadFactory(consensus.threadFactory(context.threadFactory()))
+                .idleStrategySupplier(() -> decorator.apply(consensus.chooseByCaller(betweenCycles, runOthersAndWait)));
+    }
+
+    /** In a snapshot or an election, a duty cycle may wait for other threads. */
+    private boolean mayLend(final ConsensusModule.Context context) {
+        return !isClosing() && isSteady(context);
     }
 
     private int runOthers(final ConsensusModule.Context context, final int consensusWork) {
