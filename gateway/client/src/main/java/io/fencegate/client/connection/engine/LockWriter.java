@@ -290,6 +290,7 @@ public final class LockWriter implements Polled {
         // Not join(), which could run the application's continuations or wait for them.
         final long startNs = System.nanoTime();
         while (future != null && !future.isDone()) {
+            OrderedCallbacks.beforeWait();
             pause(startNs);
         }
     }

@@ -19,6 +19,9 @@ final class OrderedCallbacks {
 
     private static final long BURST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
+    /** Set on a worker's thread: hands its queue to another worker. */
+    private static final ThreadLocal<Runnable> HAND_OVER = new ThreadLocal<>();
+
     private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
     private final AtomicLong startedCount = new AtomicLong();
     private final Executor pool;
@@ -28,6 +31,14 @@ final class OrderedCallbacks {
 
     OrderedCallbacks(final Executor pool) {
         this.pool = pool;
+    }
+
+    /** Call it before waiting for a future whose completion may be queued behind the calling callback. */
+    static void beforeWait() {
+        final Runnable handOver = HAND_OVER.get();
+        if (handOver != null) {
+            handOver.run();
+        }
     }
 
     void execute(final Runnable callback) {
@@ -76,7 +87,25 @@ final class OrderedCallbacks {
         final Object self = new Object();
         worker = self;
         progressNs = System.nanoTime();
-        pool.execute(() -> work(self));
+        pool.execute(() -> {
+            try {
+                HAND_OVER.set(() -> handOver(self));
+                work(self);
+            } finally {
+                HAND_OVER.remove();
+            }
+        });
+    }
+
+    private synchronized void handOver(final Object self) {
+        try {
+            stopUnlessPending(self);
+            if (worker == self) {
+                startWorker();
+            }
+        } catch (final OutOfMemoryError noThread) {
+            // The supervision tries again.
+        }
     }
 
     private void work(final Object self) {

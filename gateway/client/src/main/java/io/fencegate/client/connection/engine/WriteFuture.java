@@ -116,6 +116,12 @@ final class WriteFuture<T> extends CompletableFuture<T> {
         return super.cancel(mayInterruptIfRunning);
     }
 
+    private void beforeWait() {
+        if (!isDone()) {
+            OrderedCallbacks.beforeWait();
+        }
+    }
+
     private void preempt() {
         if (!isDone()) {
             isPreempted = true;
@@ -133,6 +139,7 @@ final class WriteFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
+        beforeWait();
         try {
             return super.get();
         } catch (final ExecutionException failed) {
@@ -144,6 +151,7 @@ final class WriteFuture<T> extends CompletableFuture<T> {
     @Override
     public T get(final long timeout, final TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
+        beforeWait();
         try {
             return super.get(timeout, unit);
         } catch (final ExecutionException failed) {
@@ -154,6 +162,7 @@ final class WriteFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T join() {
+        beforeWait();
         try {
             return super.join();
         } catch (final CompletionException failed) {

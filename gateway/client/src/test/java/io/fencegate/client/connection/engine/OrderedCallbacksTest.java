@@ -26,4 +26,35 @@ class OrderedCallbacksTest {
         workers.remove().run();
         assertEquals(List.of("first", "second"), calls);
     }
+
+    @Test
+    void aCallbackThatIsAboutToWaitHandsTheQueueOverAtOnce() {
+        final Queue<Runnable> workers = new ArrayDeque<>();
+        final List<String> calls = new ArrayList<>();
+        final OrderedCallbacks callbacks = new OrderedCallbacks(workers::add);
+        callbacks.add(() -> {
+            OrderedCallbacks.beforeWait();
+            OrderedCallbacks.beforeWait();
+            calls.add("waits with " + workers.size() + " new worker");
+        });
+        callbacks.execute(() -> calls.add("awaited"));
+
+        workers.remove().run();
+        assertEquals(List.of("waits with 1 new worker"), calls);
+        workers.remove().run();
+        assertEquals(List.of("waits with 1 new worker", "awaited"), calls);
+    }
+
+    @Test
+    void aCallbackThatWaitsWithAnEmptyQueueDoesNotDelayLaterOnes() {
+        final Queue<Runnable> workers = new ArrayDeque<>();
+        final OrderedCallbacks callbacks = new OrderedCallbacks(workers::add);
+        callbacks.execute(() -> {
+            OrderedCallbacks.beforeWait();
+            callbacks.execute(() -> {});
+        });
+
+        workers.remove().run();
+        assertEquals(1, workers.size());
+    }
 }
