@@ -149,6 +149,7 @@ public final class FencedMutex {
      * @param payload the record
      * @return the receipt
      * @throws InterruptedException if the thread is interrupted while it waits for the lock; nothing was written
+     * @throws IllegalStateException if this thread holds the {@link FencedLock} of the same name
      * @throws io.fencegate.client.error.WriteUnansweredException on a timeout; acquire the lock and read under it to
      *     learn whether the record was stored
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced

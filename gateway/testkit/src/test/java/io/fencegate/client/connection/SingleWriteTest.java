@@ -109,6 +109,14 @@ class SingleWriteTest {
     }
 
     @Test
+    void itDoesNotWaitForTheCallersOwnLock() throws InterruptedException {
+        try (HeldLock held = gate.lock("own").acquire()) {
+            assertThrows(IllegalStateException.class, () -> gate.mutex("own").write(bytes("a")));
+            assertEquals(0, held.write(bytes("b")).offset());
+        }
+    }
+
+    @Test
     void aMinimumHoldTimeOutlastsTheCall() throws InterruptedException {
         gate.mutex("minimum").withMinimumHold(Duration.ofHours(1)).write(bytes("a"));
         assertEquals(Optional.empty(), other.mutex("minimum").tryAcquire(Duration.ofMillis(200)));

@@ -26,6 +26,10 @@ final class SingleWrite<T> {
 
     T run(final LockRequest request) throws InterruptedException {
         loop.checkGateway();
+        if (locks.ofCurrentThread(request.name()) != null) {
+            throw new IllegalStateException("This thread holds the lock " + request.name()
+                    + ", so the call would wait for itself. Write through the HeldLock.");
+        }
         final LockRequest single = request.forSingleWrite();
         try {
             return attempt(single);
