@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -153,6 +155,24 @@ class SingleWriteTest {
             assertEquals(0, own.mutex("healed").write(bytes("a")).offset());
             assertTrue(own.read("healed").orElseThrow().token() > floor);
             assertEquals(List.of(), log.lines("healed"));
+        }
+    }
+
+    @Test
+    void aCloseReleasesTheLockOfAWriteThatTheGatewayNeverAnswers() throws InterruptedException {
+        try (EmbeddedFencegate single = EmbeddedFencegate.start()) {
+            final CompletableFuture<Receipt> write;
+            try (FencegateConnection own = FencegateConnection.connect(single.udpUrl() + "&timeout=60s")) {
+                final HeldLock held = own.mutex("unanswered", Duration.ofMinutes(10)).acquire();
+                single.stopGateway();
+                write = held.writeAsync(bytes("a"));
+                write.exceptionally(failure -> null);
+            }
+            final Throwable failure = assertThrows(CompletionException.class, write::join).getCause();
+            assertTrue(failure.getMessage().contains("no longer retried"), failure::toString);
+
+            single.startGateway();
+            assertTrue(single.connect().mutex("unanswered").tryAcquire(Duration.ofSeconds(10)).isPresent());
         }
     }
 

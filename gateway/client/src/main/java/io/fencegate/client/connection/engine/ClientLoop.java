@@ -508,8 +508,16 @@ public final class ClientLoop {
         }
     }
 
-    /** Runs until nothing remains, or nothing has finished for the timeout. */
+    /** A release follows its lock's writes, so it gets a timeout of its own if those have used up theirs. */
     private void finishTasks(final ToIntFunction<Task> remaining) {
+        runWhileFinishing(remaining);
+        if (sum(task -> task.giveUpWrites() ? 1 : 0) > 0) {
+            runWhileFinishing(remaining);
+        }
+    }
+
+    /** Runs until nothing remains, or nothing has finished for the timeout. */
+    private void runWhileFinishing(final ToIntFunction<Task> remaining) {
         long progressNs = System.nanoTime();
         int left = sum(remaining);
         while (left > 0 && System.nanoTime() - progressNs < CLOSE_TIMEOUT_NS) {

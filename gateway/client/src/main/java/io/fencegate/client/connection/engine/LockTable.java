@@ -368,6 +368,17 @@ public final class LockTable implements Task {
         outliving = unfinished.stream().filter(LockSlot::outlivesClose).toList();
     }
 
+    @Override
+    public boolean giveUpWrites() {
+        boolean wasWriting = false;
+        for (final LockSlot slot : unfinishedSlots()) {
+            wasWriting |= slot.tenure() != null
+                    && !slot.outlivesClose()
+                    && slot.tenure().giveUpWrites();
+        }
+        return wasWriting;
+    }
+
     /** Also rebuilds the schedule, which a full heap may have left half updated. */
     @Override
     public void onClientGone(final String reason) {

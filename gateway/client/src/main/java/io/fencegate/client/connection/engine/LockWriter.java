@@ -252,10 +252,7 @@ public final class LockWriter implements Polled {
         if (!isClosed() && System.nanoTime() - startNs <= loop.timeoutNs()) {
             return false;
         }
-        final FencegateException timeout = unanswered(0);
-        throw isClosed() && timeout instanceof WriteUnansweredException write
-                ? WriteUnansweredException.ofEndedLock(write)
-                : timeout;
+        throw unanswered(0);
     }
 
     private void throwUnflushed() {
@@ -476,10 +473,14 @@ public final class LockWriter implements Polled {
         session.onRenewed(grant);
     }
 
-    void close() {
+    void timeOutPending() {
         while (hasPending()) {
             timeOutOldest();
         }
+    }
+
+    void close() {
+        timeOutPending();
         final boolean isOutermost = gateway.thread().enter();
         try {
             gateway.close(session, false);
@@ -563,7 +564,9 @@ public final class LockWriter implements Polled {
         }
         final long last = session.window().sequence(index);
         final long first = last - (content instanceof Batch batch ? batch.count() - 1 : 0);
-        return WriteUnansweredException.ofHeldLock(resource(), token(), first, last, loop.noLeaderReport());
+        final WriteUnansweredException timeout =
+                WriteUnansweredException.ofHeldLock(resource(), token(), first, last, loop.noLeaderReport());
+        return tenure.isLost() || isClosed() ? WriteUnansweredException.ofEndedLock(timeout) : timeout;
     }
 
     private <T> void succeed(final Write<T> write, final Receipt receipt) {

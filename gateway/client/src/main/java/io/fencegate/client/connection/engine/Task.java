@@ -28,6 +28,11 @@ interface Task {
         return 0;
     }
 
+    /** A closing connection has waited long enough for the gateway. Returns whether that has held up a release. */
+    default boolean giveUpWrites() {
+        return false;
+    }
+
     /** The polling client is being closed or replaced: drop everything that came from it. */
     void onClientGone(String reason);
 }

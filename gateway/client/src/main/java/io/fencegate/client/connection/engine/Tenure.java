@@ -451,6 +451,16 @@ public abstract class Tenure {
         return writes != null && writes.hasPending();
     }
 
+    /** Stops waiting for the gateway, so that the release can go ahead. Returns whether a write was pending. */
+    boolean giveUpWrites() {
+        if (!isWriting()) {
+            return false;
+        }
+        writes.timeOutPending();
+        wake();
+        return true;
+    }
+
     /**
      * Ends the tenure if a response about its name shows a higher token, which only a successor can have. A response to a
      * request from before the grant proves nothing: it may come from a server that has been rebuilt since.
