@@ -46,6 +46,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private final String label;
     private final SessionChannel connection;
     private final boolean isMember;
+    private final Batch firstBatch = new Batch();
     private RequestPublisher publisher;
     private AppendPublisher appends;
     private WriteRunPublisher runs;
@@ -254,6 +255,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     @Override
     public boolean canWriteWithOpen(final int packedLength) {
         return isOpenAndWriteSupported && isActive() && publisher.fitsWithOpen(packedLength);
+    }
+
+    @Override
+    public Batch emptyBatch() {
+        return firstBatch.clear();
     }
 
     @Override

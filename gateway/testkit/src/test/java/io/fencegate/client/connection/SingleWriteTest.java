@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.error.LockLostException;
@@ -18,6 +19,7 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -119,6 +121,20 @@ class SingleWriteTest {
     }
 
     @Test
+    void itDoesNotAllocateACopyOfThePayload() throws InterruptedException {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final FencedMutex mutex = gate.mutex("large");
+        final byte[] payload = new byte[30_000];
+        long bytes = 0;
+        for (int i = 0; i < 60; i++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            mutex.write(payload);
+            bytes += i < 10 ? 0 : threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        assertTrue(bytes / 50 < payload.length / 2, "bytes=" + bytes);
+    }
+
+    @Test
     void aMinimumHoldTimeOutlastsTheCall() throws InterruptedException {
         gate.mutex("minimum").withMinimumHold(Duration.ofHours(1)).write(bytes("a"));
         assertEquals(Optional.empty(), other.mutex("minimum").tryAcquire(Duration.ofMillis(200)));
@@ -163,16 +179,21 @@ class SingleWriteTest {
         try (EmbeddedFencegate single = EmbeddedFencegate.start()) {
             final CompletableFuture<Receipt> write;
             try (FencegateConnection own = FencegateConnection.connect(single.udpUrl() + "&timeout=60s")) {
-                final HeldLock held = own.mutex("unanswered", Duration.ofMinutes(10)).acquire();
+                final HeldLock held =
+                        own.mutex("unanswered", Duration.ofMinutes(10)).acquire();
                 single.stopGateway();
                 write = held.writeAsync(bytes("a"));
                 write.exceptionally(failure -> null);
             }
-            final Throwable failure = assertThrows(CompletionException.class, write::join).getCause();
+            final Throwable failure =
+                    assertThrows(CompletionException.class, write::join).getCause();
             assertTrue(failure.getMessage().contains("no longer retried"), failure::toString);
 
             single.startGateway();
-            assertTrue(single.connect().mutex("unanswered").tryAcquire(Duration.ofSeconds(10)).isPresent());
+            assertTrue(single.connect()
+                    .mutex("unanswered")
+                    .tryAcquire(Duration.ofSeconds(10))
+                    .isPresent());
         }
     }
 

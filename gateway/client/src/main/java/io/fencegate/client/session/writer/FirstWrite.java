@@ -11,7 +11,8 @@ final class FirstWrite {
     /** Sends the writer's open, with the write if that is possible. Returns what {@link SessionPort#offerOpen} does. */
     long offerOpen(final WriterSession writer, final SessionPort port) {
         final WriteWindow window = writer.window();
-        final Batch batch = writer.life().opened() == null && window.unsent() == 1 ? window.unsentAsBatch() : null;
+        final boolean mayWrite = writer.life().opened() == null && window.unsent() == 1 && port.canWriteWithOpen(0);
+        final Batch batch = mayWrite ? window.unsentAsBatch(port.emptyBatch()) : null;
         isInPendingOpen = batch != null && port.canWriteWithOpen(batch.packedLength());
         if (!isInPendingOpen) {
             return port.offerOpen(writer);

@@ -35,6 +35,11 @@ public interface SessionPort {
         return false;
     }
 
+    /** Returns a batch for {@link #offerOpenAndWrite}, which the next call may reuse. */
+    default Batch emptyBatch() {
+        return new Batch();
+    }
+
     /** Like {@link #offerOpen}, but with the first records of the writer's token. */
     default long offerOpenAndWrite(final WriterSession writer, final Batch batch) {
         return 0;

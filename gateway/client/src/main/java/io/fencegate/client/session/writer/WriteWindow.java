@@ -376,15 +376,17 @@ public final class WriteWindow {
         return requestAt(sent);
     }
 
-    /** Returns the oldest unsent entry as a batch, or null if it is a trim, a deletion or a snapshot's chunk. */
-    Batch unsentAsBatch() {
+    /**
+     * Returns the oldest unsent entry as a batch, or null if it is a trim, a deletion or a snapshot's chunk. A plain write
+     * is copied into {@code single}, which must be empty.
+     */
+    Batch unsentAsBatch(final Batch single) {
         if (unsentRequest() != null) {
             return unsentRequest() instanceof Batch batch && batch.flags() == RecordFlags.NONE ? batch : null;
         }
         if (PayloadCrc.isDeletion(unsentCrc(), unsentLength())) {
             return null;
         }
-        final Batch single = new Batch();
         single.add(payloads(), unsentOffset(), unsentLength());
         return single;
     }
