@@ -594,7 +594,7 @@ public final class LockWriter implements Polled {
         } else if (failure instanceof LockLostException) {
             tenure.onLossThrown();
         }
-        final boolean isRetried = failure instanceof LockLostException && tenure.waiter.request.isSingleWrite();
+        final boolean isRetried = tenure.waiter.request.isSingleWrite() && SingleWrite.isRetriedAfter(failure);
         if (!isRetried) {
             loop.observers().onWrite(resource(), false, write.offeredNs);
         }

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.WriteUnansweredException;
@@ -34,15 +35,19 @@ final class SingleWrite<T> {
         try {
             return attempt(single);
         } catch (final LockLostException unwritten) {
-            if (unwritten.getCause() instanceof GatewayWentBackException wentBack) {
-                // It is reported only once, so another attempt would hide it.
-                throw wentBack;
+            if (!isRetriedAfter(unwritten)) {
+                throw (GatewayWentBackException) unwritten.getCause();
             }
             if (!single.isSingleWrite()) {
                 throw unwritten;
             }
         }
         return attempt(request);
+    }
+
+    /** A gateway that went back is reported only once, so another attempt would hide that. */
+    static boolean isRetriedAfter(final FencegateException failure) {
+        return failure instanceof LockLostException && !(failure.getCause() instanceof GatewayWentBackException);
     }
 
     private T attempt(final LockRequest request) throws InterruptedException {
