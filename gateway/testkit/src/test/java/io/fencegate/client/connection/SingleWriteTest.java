@@ -117,6 +117,10 @@ class SingleWriteTest {
         try (HeldLock held = gate.lock("own").acquire()) {
             assertThrows(IllegalStateException.class, () -> gate.mutex("own").write(bytes("a")));
             assertEquals(0, held.write(bytes("b")).offset());
+
+            servers.expireLease("own");
+            Await.until(() -> !held.isHeld());
+            assertEquals(1, gate.mutex("own").write(bytes("c")).offset());
         }
     }
 
