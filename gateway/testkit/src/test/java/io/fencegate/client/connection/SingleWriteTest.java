@@ -202,6 +202,19 @@ class SingleWriteTest {
     }
 
     @Test
+    void aWriteThatTimesOutAfterItsUnlockIsNotSaidToBeRetried() throws InterruptedException {
+        try (EmbeddedFencegate single = EmbeddedFencegate.start();
+                FencegateConnection own = FencegateConnection.connect(single.url() + "&timeout=5s")) {
+            final CompletableFuture<Throwable> failure;
+            try (HeldLock held = own.mutex("unlocked").acquire()) {
+                single.stopGateway();
+                failure = held.writeAsync(bytes("a")).handle((receipt, thrown) -> thrown);
+            }
+            assertTrue(failure.join().getMessage().contains("no longer retried"), failure::toString);
+        }
+    }
+
+    @Test
     void aGatewayThatIsKnownToBeDownLeavesNoDoubt() {
         try (EmbeddedFencegate single = EmbeddedFencegate.start();
                 FencegateConnection own = FencegateConnection.connectInBackground(single.url() + "&timeout=2s")) {

@@ -566,7 +566,8 @@ public final class LockWriter implements Polled {
         final long first = last - (content instanceof Batch batch ? batch.count() - 1 : 0);
         final WriteUnansweredException timeout =
                 WriteUnansweredException.ofHeldLock(resource(), token(), first, last, loop.noLeaderReport());
-        return tenure.isLost() || isClosed() ? WriteUnansweredException.ofEndedLock(timeout) : timeout;
+        final boolean hasEnded = tenure.isLost() || tenure.holdCount() == 0 || isClosed();
+        return hasEnded ? WriteUnansweredException.ofEndedLock(timeout) : timeout;
     }
 
     private <T> void succeed(final Write<T> write, final Receipt receipt) {
