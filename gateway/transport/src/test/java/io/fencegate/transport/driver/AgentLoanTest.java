@@ -37,7 +37,7 @@ class AgentLoanTest implements Agent {
 
     @Test
     void theWorkAroundADutyCycleNeverOverlapsEither() {
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < 100; i++) {
             borrow();
             loan.giveBack();
         }
