@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Only a quick succession of opens starts this, so the sequencer's work never delays the writes of long-lived
  * holders otherwise.
  *
- * <p>Used by the event loop's thread. Does not allocate.
+ * <p>Used by the event loop's thread, which meanwhile also does the sequencer's file I/O.
  */
 final class BorrowedSequencer {
     /** Opens that are closer together than this are in quick succession. */
