@@ -9,16 +9,23 @@ import io.fencegate.codecs.WireLimits;
 final class Offsets {
     private long base = WriterSession.NO_OFFSETS;
     private long nextAtOpen;
+    private long sequenceAtOpen;
 
     /** Adopts what an open reported: the next offset minus the last sequence, or {@link WriterSession#NO_OFFSETS}. */
     void onOpened(final long offsetBase, final long sequenceLast) {
         base = offsetBase;
+        sequenceAtOpen = sequenceLast;
         nextAtOpen = of(sequenceLast + 1);
     }
 
     /** The gateway has no offsets after all. */
     void forget() {
         base = WriterSession.NO_OFFSETS;
+    }
+
+    /** Returns the next record's offset. The open may have found more records than this writer has had acknowledged. */
+    long next(final long sequenceAcknowledged) {
+        return of(Math.max(sequenceAcknowledged, sequenceAtOpen) + 1);
     }
 
     long nextAtOpen() {

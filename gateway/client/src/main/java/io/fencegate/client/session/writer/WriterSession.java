@@ -811,7 +811,7 @@ public final class WriterSession {
 
     /** {@return the offset after the last acknowledged record, or -1 if the gateway has reported no offsets} */
     public long offsetNext() {
-        return offsets.of(sequenceAcknowledged() + 1);
+        return offsets.next(sequenceAcknowledged());
     }
 
     /** {@return where the resource ended at the last open, or null if the gateway has reported no offsets} */

@@ -61,6 +61,17 @@ class WriterOffsetsTest {
     }
 
     @Test
+    void aFirstOpenThatFindsForeignWritesStillGivesTheNextOffset() {
+        group.add(writer, nowNs);
+        writer.allowWriteWithOpen();
+        assertEquals(1, write("mine"));
+        work();
+        answerOpen(-2, "a", DELETION, "b");
+        assertEquals(StopReason.FOREIGN_WRITES, writer.life().stopReason());
+        assertEquals(1, writer.offsetNext());
+    }
+
+    @Test
     void aDeletedResourceHasNoLastRecord() {
         open(BASE);
         writer.offerDeletion(port);
