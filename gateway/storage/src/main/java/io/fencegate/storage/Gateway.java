@@ -147,16 +147,16 @@ public final class Gateway implements AutoCloseable {
 
         // 2. Allocate the fence table.
         final FenceLimits limits = config.fences();
-        fences = new OffHeapFenceTable(
-                limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
+        fences = limits.newTable(new SecureRandom().nextLong());
 
         // 3. Lock and recover the journal. Meanwhile the event loop refuses clients with RECOVERING.
         final Sealer sealer = agents.sealer();
         final FenceRecovery recovery = new FenceRecovery(
-                fences,
-                config.journal().directory().toString(),
-                sealer.hasKey() || config.scope().issuer().isExternal(),
-                this::startEventLoop);
+                        fences,
+                        config.journal().directory().toString(),
+                        sealer.hasKey() || config.scope().issuer().isExternal(),
+                        this::startEventLoop)
+                .mayExceedLimits(limits.isAutomatic());
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         fences.raiseFloor(journal.recovered().floor());
         PartitionFile.claim(config.journal().directory(), config.scope().partition(), fences.size() > 0);
@@ -171,6 +171,7 @@ public final class Gateway implements AutoCloseable {
 
         // 5. Hand the recovered state to the event loop.
         startEventLoop();
+        agents.line().measure(fences.usage(), config.scope());
         agents.line()
                 .serve(new Served(
                         fences,

@@ -266,7 +266,7 @@ public final class ClientErrors {
             case NOT_OWNER -> "another session or client owns the resource; acquire a new lease";
             case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource, or it was deleted";
             case TABLE_FULL ->
-                "the gateway's fence table is full; raise fences.capacity or fences.names.length,"
+                "the gateway's fence table is full; raise fences.capacity, or fences.names.length if that is set,"
                         + " or delete resources; fencegate list shows them, also empty ones that are marked as kept";
             case WRONG_PARTITION ->
                 "the resource belongs to another partition than this gateway;"

@@ -50,8 +50,8 @@ final class ResourceLimits {
         final boolean isUp = role.equals("up");
         final boolean hasGateway = isUp || role.equals("gateway");
         final long tableLength = hasGateway
-                ? FENCE_LENGTH * configuration.get(Settings.FENCES_CAPACITY)
-                        + configuration.get(Settings.FENCES_NAMES_LENGTH)
+                ? FENCE_LENGTH * configuration.get(Settings.FENCES_CAPACITY).orElse(0)
+                        + configuration.get(Settings.FENCES_NAMES_LENGTH).orElse(0L)
                 : 0;
         final long needed = (isUp ? UP_LENGTH : SERVER_LENGTH) + tableLength;
         final long limit = group.memoryLimit().orElse(Long.MAX_VALUE);

@@ -39,6 +39,10 @@ final class MetricHelp {
             case "diskFull" -> "1 while there is no space for the next journal segment, otherwise 0.";
             case "keptBytes" -> "Bytes of records that are kept beyond the retained history.";
             case "retainBytes" -> "The limit journal.retain.length in bytes, or 0 if it is not set.";
+            case "fences" -> "Resources whose fences cannot be reclaimed.";
+            case "fencesMax" -> "The limit fences.capacity; for a member, the lowest of its cluster.";
+            case "nameBytes" -> "Total length of the names that cannot be reclaimed.";
+            case "nameBytesMax" -> "The limit fences.names.length; for a member, the lowest of its cluster.";
             case "answers" -> "Responses, by verdict.";
             case "payloadBytes" -> "Payload bytes of accepted writes.";
             case "backPressure" -> "Times that responses to a client became back-pressured.";

@@ -145,8 +145,8 @@ public final class ConfigurationValidator {
     }
 
     private static void checkNames(final Configuration configuration, final List<String> conflicts) {
-        final int resources = configuration.get(Settings.FENCES_CAPACITY);
-        if (configuration.get(Settings.FENCES_NAMES_LENGTH) < resources) {
+        final int resources = configuration.get(Settings.FENCES_CAPACITY).orElse(0);
+        if (configuration.get(Settings.FENCES_NAMES_LENGTH).orElse(Long.MAX_VALUE) < resources) {
             conflicts.add("fences.names.length must allow at least one byte per resource: "
                     + describe(configuration, Settings.FENCES_CAPACITY) + " "
                     + describe(configuration, Settings.FENCES_NAMES_LENGTH) + "; raise fences.names.length");

@@ -248,19 +248,21 @@ public final class Settings {
             "Number of partitions that fencegate up runs, and that plan and doctor allow for, 1 to " + PARTITIONS_MAX
                     + ".");
 
-    public static final Setting<Integer> FENCES_CAPACITY = new Setting<>(
+    public static final Setting<Optional<Integer>> FENCES_CAPACITY = new Setting<>(
             "fences.capacity",
-            "65536",
-            Readers.integer(1, 1 << 26),
-            "Maximum number of resources at the gateway, 1 to 67108864." + " The memory is allocated at start-up."
-                    + " When it is full, the fences of idle resources without a record are reclaimed.");
+            "",
+            Readers.optional(Readers.integer(1, 1 << 26)),
+            "Maximum number of resources at the gateway, 1 to 67108864. When it is reached, the fences of idle"
+                    + " resources without a record are reclaimed. A replicated gateway has the lowest value of its"
+                    + " members. Empty: 1048576, or one for each 2 KiB of memory if that is less, but at least 65536;"
+                    + " idle fences are then reclaimed once there are 65536.");
 
-    public static final Setting<Long> FENCES_NAMES_LENGTH = new Setting<>(
+    public static final Setting<Optional<Long>> FENCES_NAMES_LENGTH = new Setting<>(
             "fences.names.length",
-            "2m",
-            Readers.size(128, 2047 * MIB),
-            "Total space for resource names at the gateway, 128 bytes to 2047m."
-                    + " The memory is allocated at start-up.");
+            "",
+            Readers.optional(Readers.size(128, 2047 * MIB)),
+            "Total space for resource names at the gateway, 128 bytes to 2047m. Empty: enough for fences.capacity"
+                    + " names of any length.");
 
     public static final Setting<Optional<Path>> SEAL_KEY_FILE = new Setting<>(
             "seal.key.file",

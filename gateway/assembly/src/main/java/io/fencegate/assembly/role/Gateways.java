@@ -28,7 +28,6 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
-import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.admission.Endpoints;
@@ -37,6 +36,7 @@ import io.fencegate.storage.recovery.RecoveryReport;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.tuning.LinuxHost;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -278,10 +278,7 @@ public final class Gateways {
                                         .map(TimeUnit.MILLISECONDS::toNanos)
                                         .orElse(JournalConfig.RETAINED_NS_ALL)),
                 configuration.get(Settings.JOURNAL_DURABILITY),
-                new FenceLimits(
-                        configuration.get(Settings.FENCES_CAPACITY),
-                        configuration.get(Settings.FENCES_NAMES_LENGTH),
-                        configuration.get(Settings.PAYLOAD_LENGTH_MAX)),
+                FenceCapacity.of(configuration, new LinuxHost()::text),
                 SessionLimits.DEFAULT.withSessionsMax(configuration.get(Settings.GATEWAY_SESSIONS)),
                 ThreadLayout.of(configuration),
                 keys,

@@ -43,7 +43,7 @@ class ConfigurationTest {
 
         assertEquals(Durability.PROCESS, configuration.get(Settings.JOURNAL_DURABILITY));
         assertEquals("flag", configuration.origin(Settings.JOURNAL_DURABILITY));
-        assertEquals(7, configuration.get(Settings.FENCES_CAPACITY));
+        assertEquals(7, configuration.get(Settings.FENCES_CAPACITY).orElseThrow());
         assertEquals("file a", configuration.origin(Settings.FENCES_CAPACITY));
     }
 

@@ -62,7 +62,8 @@ record Explanation(String problem, String advice) {
             case TABLE_FULL ->
                 new Explanation(
                         "The gateway's fence table is full",
-                        "Delete resources, close writers, or increase its capacity. fencegate list shows the resources, also"
+                        "Raise fences.capacity, or fences.names.length if that is set; the gateway's log names the limit."
+                                + " Or delete resources or close writers. fencegate list shows the resources, also"
                                 + " empty ones that are marked as kept.");
             case WRONG_ISSUER ->
                 new Explanation(

@@ -39,8 +39,8 @@ final class FenceArena {
 
     private static final long COMPACTABLE_LENGTH_MAX = 1L << Long.SIZE - 1 - HANDLE_BITS;
 
-    /** While 1/16 of the name space is free, compaction moves at most 16 bytes for each byte added. */
-    private static final int SLACK_DIVISOR = 16;
+    /** Gaps may take as much space as the names, and this much more, before compaction closes them. */
+    private static final long GAPS_LENGTH = 1 << 20;
 
     private final long slotsAddress;
     private final long namesAddress;
@@ -67,13 +67,16 @@ final class FenceArena {
         return (nameBytesMax <= COMPACTABLE_LENGTH_MAX ? nameBytes : namesEnd) + nameLength <= nameBytesMax;
     }
 
-    boolean isShortOfSpace() {
-        return nameBytesMax - nameBytes < nameBytesMax / SLACK_DIVISOR;
+    /** Prepares the slot of a handle that has never been used. */
+    void clear(final int handle) {
+        UnsafeApi.setMemory(slot(handle), SLOT_LENGTH, (byte) 0);
     }
 
     /** Names a handle that has no name. {@code handles} is the number of handles in use. */
     void addName(final int handle, final int handles, final DirectBuffer buffer, final int offset, final int length) {
-        if (namesEnd + length > nameBytesMax) {
+        // Without the second condition, short-lived names would make the whole space resident.
+        final boolean hasLongGaps = namesEnd > 2 * nameBytes + GAPS_LENGTH && namesEnd <= COMPACTABLE_LENGTH_MAX;
+        if (namesEnd + length > nameBytesMax || hasLongGaps) {
             compact(handles);
         }
         final long address = namesAddress + namesEnd;
@@ -107,6 +110,10 @@ final class FenceArena {
 
     boolean isNamed(final int handle) {
         return nameLength(nameReference(handle)) > 0;
+    }
+
+    int nameLengthOf(final int handle) {
+        return nameLength(nameReference(handle));
     }
 
     int incarnation(final int handle) {
@@ -201,8 +208,10 @@ final class FenceArena {
         return (int) (reference & NAME_LENGTH_MASK);
     }
 
-    /** Updates the on-heap fields after the memory was overwritten with a copy of another arena's. */
-    void onCopied(final FenceArena original) {
+    /** Replaces the content with that of an arena that is no larger, and has {@code handles} in use. */
+    void copyFrom(final FenceArena original, final int handles) {
+        UnsafeApi.copyMemory(original.slotsAddress, slotsAddress, slotsLength(handles));
+        UnsafeApi.copyMemory(original.namesAddress, namesAddress, original.namesEnd);
         nameBytes = original.nameBytes;
         namesEnd = original.namesEnd;
     }

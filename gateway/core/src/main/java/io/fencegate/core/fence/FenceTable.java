@@ -101,6 +101,16 @@ public interface FenceTable extends AutoCloseable {
         return false;
     }
 
+    /** Returns how many idle fences the table should hold before new names replace them. By default there is no limit. */
+    default int idleMax() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns the number of resources that have neither a record nor a mark. By default they are not counted. */
+    default int countWithoutRecord() {
+        return 0;
+    }
+
     /** {@return whether names fill so much of their space that new ones would often have to compact it} */
     boolean isShortOfNameSpace();
 

@@ -55,6 +55,20 @@ final class NameIndex {
         UnsafeApi.putInt(address + bucket * Integer.BYTES, handle);
     }
 
+    /** Replaces the content with that of an index with the same seed, whose names the arena has too. */
+    void copyFrom(final NameIndex source, final int handles) {
+        if (source.bucketCount == bucketCount) {
+            UnsafeApi.copyMemory(source.address, address, bucketCount * Integer.BYTES);
+            return;
+        }
+        UnsafeApi.setMemory(address, bucketCount * Integer.BYTES, (byte) NO_HANDLE);
+        for (int handle = 0; handle < handles; handle++) {
+            if (arena.isNamed(handle)) {
+                add(handle, name, 0, arena.copyName(handle, name, 0));
+            }
+        }
+    }
+
     /** Removes a handle that still has its name, and closes the gap so that no search ends early. */
     void remove(final int handle) {
         long gap = homeBucket(handle);

@@ -21,9 +21,8 @@ import org.agrona.UnsafeApi;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The off-heap {@link FenceTable}. One fixed allocation holds a cache line per resource ({@link FenceSlotDescriptor}),
- * the fields that only opens need ({@link FenceArena}), and the {@link NameIndex}. A resource takes 102 bytes plus its
- * name.
+ * The off-heap {@link FenceTable}. A resource takes 102 bytes of {@link FenceMemory} plus its name, which become resident
+ * as they are used.
  *
  * <p>Not thread-safe.
  */
@@ -31,18 +30,22 @@ public final class OffHeapFenceTable implements FenceTable {
     /** The largest capacity, in resources. */
     public static final int CAPACITY_MAX = 1 << 30;
 
-    private final int capacity;
+    /** While 1/16 of the name space is free, compaction moves at most 16 bytes for each byte added. */
+    private static final int SLACK_DIVISOR = 16;
+
     private final long nameSeed;
     private final int payloadLengthMax;
-    private final OffHeapRegion region;
-    private final long slotsAddress;
-    private final FenceArena arena;
-    private final NameIndex index;
+    private final FenceUsage usage;
     private final PayloadCrc payloadCrc = new PayloadCrc();
 
     /** By handle. It stays small, because a resource needs two billion writes to get an entry. */
     private final Long2LongHashMap largeOffsetBases = new Long2LongHashMap(0);
 
+    private FenceMemory memory;
+    private long slotsAddress;
+    private FenceArena arena;
+    private NameIndex index;
+    private int idleMax = Integer.MAX_VALUE;
     private boolean isClosed;
     private boolean isOpened;
     private int size;
@@ -72,15 +75,74 @@ public final class OffHeapFenceTable implements FenceTable {
             throw new IllegalArgumentException("fence table size out of range: capacity=" + capacity + " nameBytesMax="
                     + nameBytesMax + " payloadLengthMax=" + payloadLengthMax);
         }
-        this.capacity = capacity;
         this.nameSeed = nameSeed;
         this.payloadLengthMax = payloadLengthMax;
-        final long slotsLength = (long) capacity * SLOT_LENGTH;
-        final long indexLength = OffHeapRegion.align(NameIndex.length(capacity));
-        region = new OffHeapRegion(slotsLength + indexLength + FenceArena.length(capacity, nameBytesMax));
-        slotsAddress = region.address();
-        arena = new FenceArena(slotsAddress + slotsLength + indexLength, capacity, nameBytesMax);
-        index = new NameIndex(slotsAddress + slotsLength, capacity, new NameIndexHash(nameSeed), arena);
+        usage = new FenceUsage(capacity, nameBytesMax);
+        use(new FenceMemory(capacity, nameBytesMax, nameSeed));
+    }
+
+    private void use(final FenceMemory allocated) {
+        memory = allocated;
+        slotsAddress = allocated.slotsAddress();
+        arena = allocated.arena();
+        index = allocated.index();
+    }
+
+    /**
+     * Enlarges the memory, if necessary, for fences that were admitted under other limits. That copies the table, and
+     * leaves its own limits as they are.
+     *
+     * @param handles the number of handles to hold
+     * @param nameBytes the total length of names to hold
+     * @throws OutOfMemoryError if the memory cannot be allocated
+     */
+    public void reserve(final int handles, final long nameBytes) {
+        if (handles <= capacity() && nameBytes <= nameBytesMax()) {
+            return;
+        }
+        final FenceMemory larger = new FenceMemory(
+                (int) Math.min(CAPACITY_MAX, grown(capacity(), handles)), grown(nameBytesMax(), nameBytes), nameSeed);
+        larger.copyFrom(memory, size);
+        memory.close();
+        use(larger);
+    }
+
+    private static long grown(final long length, final long needed) {
+        return needed <= length ? length : Math.max(needed, 2 * length);
+    }
+
+    /**
+     * Sets the limits up to which {@link #checkOpen} admits new names, and reserves memory for them. Resources beyond
+     * them stay, and their space is reused.
+     */
+    public void limit(final int resourcesMax, final long nameBytesMax) {
+        reserve(resourcesMax, nameBytesMax);
+        usage.limit(resourcesMax, Math.max(nameBytesMax, usage.nameBytes()));
+    }
+
+    /** {@return the table's use and limits; the object stays up to date} */
+    public FenceUsage usage() {
+        return usage;
+    }
+
+    @Override
+    public int idleMax() {
+        return idleMax;
+    }
+
+    /** Sets what {@link #idleMax()} returns. */
+    public void idleMax(final int fences) {
+        idleMax = fences;
+    }
+
+    @Override
+    public int countWithoutRecord() {
+        return usage.resources() - usage.stored();
+    }
+
+    /** Counts a named handle in its present state in, with {@code change} 1, or out, with -1. */
+    private void count(final int handle, final int change) {
+        usage.count(change, arena.nameLengthOf(handle), hasRecord(handle) || arena.isMarked(handle));
     }
 
     @Override
@@ -175,7 +237,9 @@ public final class OffHeapFenceTable implements FenceTable {
                     "cannot restore a resource that is already in the fence table: token=" + fence.token());
         }
         final int handle = grant(add(fence, size), fence);
+        count(handle, -1);
         putLastRecord(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
+        count(handle, 1);
         UnsafeApi.putInt(slot(handle) + RUNNING_CRC_OFFSET, runningCrc);
         return handle;
     }
@@ -186,9 +250,10 @@ public final class OffHeapFenceTable implements FenceTable {
      * @throws IllegalStateException if the table is full
      */
     public int restoreVacant() {
-        if (isClosed || size == capacity) {
+        if (isClosed || size == capacity()) {
             throw new IllegalStateException("the fence table is full or closed: size=" + size);
         }
+        memory.clear(size);
         vacate(size++);
         return size - 1;
     }
@@ -213,6 +278,7 @@ public final class OffHeapFenceTable implements FenceTable {
             throw new IllegalStateException("only a fence without a record can be reclaimed: handle=" + handle);
         }
         reclaimedToken = Math.max(reclaimedToken, token(handle));
+        count(handle, -1);
         index.remove(handle);
         vacate(handle);
     }
@@ -247,14 +313,21 @@ public final class OffHeapFenceTable implements FenceTable {
 
     @Override
     public boolean hasRecord(final int handle) {
-        return lastToken(handle) != 0
-                && UnsafeApi.getLong(slot(handle) + LAST_LOCATOR_OFFSET) != RecordRef.DELETION_LOCATOR;
+        return hasRecordAt(slot(handle));
+    }
+
+    private static boolean hasRecordAt(final long slot) {
+        return UnsafeApi.getLong(slot + LAST_TOKEN_OFFSET) != 0
+                && UnsafeApi.getLong(slot + LAST_LOCATOR_OFFSET) != RecordRef.DELETION_LOCATOR;
     }
 
     @Override
     public void mark(final int handle) {
-        checkHandle(handle);
-        arena.isMarked(handle, true);
+        if (!isVacant(handle)) {
+            count(handle, -1);
+            arena.isMarked(handle, true);
+            count(handle, 1);
+        }
     }
 
     @Override
@@ -264,27 +337,27 @@ public final class OffHeapFenceTable implements FenceTable {
 
     @Override
     public boolean isShortOfNameSpace() {
-        return arena.isShortOfSpace();
+        return usage.nameBytesMax() - usage.nameBytes() < usage.nameBytesMax() / SLACK_DIVISOR;
     }
 
     /** {@return an empty table with the same sizes and name seed, which {@link #copyFrom} accepts} */
     public OffHeapFenceTable newEmptyCopy() {
-        return new OffHeapFenceTable(capacity, nameBytesMax(), payloadLengthMax, nameSeed);
+        return new OffHeapFenceTable(capacity(), nameBytesMax(), payloadLengthMax, nameSeed);
     }
 
     /**
-     * Replaces the whole content of this table.
+     * Replaces the whole content of this table, and its limits.
      *
      * @param source the table to copy; one of the two came from the other's {@link #newEmptyCopy()}
      */
     public void copyFrom(final OffHeapFenceTable source) {
-        final boolean hasSameLayout =
-                capacity == source.capacity && nameBytesMax() == source.nameBytesMax() && nameSeed == source.nameSeed;
-        if (!hasSameLayout || isClosed || source.isClosed) {
-            throw new IllegalStateException("only an open table with the same layout can be copied");
+        if (nameSeed != source.nameSeed || isClosed || source.isClosed) {
+            throw new IllegalStateException("only an open table with the same name seed can be copied");
         }
-        region.copyFrom(source.region);
-        arena.onCopied(source.arena);
+        reserve(source.capacity(), source.nameBytesMax());
+        memory.copyFrom(source.memory, source.size);
+        usage.copyFrom(source.usage);
+        idleMax = source.idleMax;
         isOpened = source.isOpened;
         size = source.size;
         floor = source.floor;
@@ -385,12 +458,23 @@ public final class OffHeapFenceTable implements FenceTable {
                             + token + " fence=" + fence + " sequence=" + sequence + " sequenceLast=" + sequenceLast);
         }
         final int runningCrc = UnsafeApi.getInt(slot + RUNNING_CRC_OFFSET);
-        putLastRecord(slot, token, sequence, payloadCrc, record);
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, PayloadCrc.fold(runningCrc, payloadCrc));
+        if (hasRecordAt(slot) && !record.isDeletion()) {
+            putLastRecord(slot, token, sequence, payloadCrc, record);
+        } else {
+            acceptFirstOrDeletion(handle, token, sequence, payloadCrc, record);
+        }
+    }
+
+    private void acceptFirstOrDeletion(
+            final int handle, final long token, final long sequence, final int payloadCrc, final RecordRef record) {
+        count(handle, -1);
+        putLastRecord(slot(handle), token, sequence, payloadCrc, record);
         if (record.isDeletion()) {
             assignOffsets(handle, 0, 0);
             arena.isMarked(handle, false);
         }
+        count(handle, 1);
     }
 
     @Override
@@ -460,19 +544,19 @@ public final class OffHeapFenceTable implements FenceTable {
         return size;
     }
 
-    /** Returns the maximum number of resources. */
+    /** Returns the number of resources that the memory holds. */
     public int capacity() {
-        return capacity;
+        return memory.capacity();
     }
 
-    /** Returns the maximum total length of all names, in bytes. */
+    /** Returns the total length of names that the memory holds, in bytes. */
     public long nameBytesMax() {
         return arena.nameBytesMax();
     }
 
     /** Returns the off-heap memory that this table allocated, in bytes. */
     public long memoryLength() {
-        return region.allocatedLength();
+        return memory.length();
     }
 
     @Override
@@ -557,25 +641,26 @@ public final class OffHeapFenceTable implements FenceTable {
     public void close() {
         isClosed = true;
         size = 0;
-        region.close();
+        memory.close();
     }
 
     private int add(final OpenRequest request, final int handle) {
-        if (isClosed || isFullFor(request)) {
-            throw new IllegalStateException("the fence table is full or closed: size=" + size + " capacity=" + capacity
-                    + " nameLength=" + request.nameLength() + " isClosed=" + isClosed);
+        if (isClosed || size == capacity() && vacantFirst == NO_HANDLE || !arena.hasRoom(request.nameLength())) {
+            throw new IllegalStateException("the fence table is full or closed: size=" + size + " capacity="
+                    + capacity() + " nameLength=" + request.nameLength() + " isClosed=" + isClosed);
         }
-        final boolean isNext = handle == size && size < capacity;
+        final boolean isNext = handle == size && size < capacity();
         if (!isNext && !isVacant(handle)) {
             throw new IllegalStateException("the handle has another name: handle=" + handle);
         }
         index.add(handle, request.nameBuffer(), request.nameOffset(), request.nameLength());
         if (isNext) {
-            size++;
+            memory.clear(size++);
         } else {
             takeVacant(handle);
         }
         arena.addName(handle, size, request.nameBuffer(), request.nameOffset(), request.nameLength());
+        count(handle, 1);
         return handle;
     }
 
@@ -593,7 +678,9 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     private boolean isFullFor(final OpenRequest request) {
-        return size == capacity && vacantFirst == NO_HANDLE || !arena.hasRoom(request.nameLength());
+        return size >= usage.resourcesMax() && vacantFirst == NO_HANDLE
+                || usage.nameBytes() + request.nameLength() > usage.nameBytesMax()
+                || !arena.hasRoom(request.nameLength());
     }
 
     private Verdict checkPayload(final WriteRequest request, final boolean hasSpace) {

@@ -3,8 +3,8 @@ package io.fencegate.core.fence;
 import org.agrona.UnsafeApi;
 
 /**
- * A block of off-heap memory. It is zeroed on allocation, which makes the operating system commit it at once. Users
- * address it directly, because a buffer's index is an int and the names of many resources can exceed 2 GiB.
+ * A block of off-heap memory. It is not initialised, so the operating system commits its pages as they are first used.
+ * Users address it directly, because a buffer's index is an int and the names of many resources can exceed 2 GiB.
  *
  * <p>Not thread-safe.
  */
@@ -21,7 +21,6 @@ final class OffHeapRegion implements AutoCloseable {
         this.length = length;
         allocation = UnsafeApi.allocateMemory(length + ALIGNMENT);
         address = align(allocation);
-        UnsafeApi.setMemory(address, length, (byte) 0);
     }
 
     /** Rounds an address or a length up to a multiple of {@link #ALIGNMENT}. */
@@ -45,10 +44,5 @@ final class OffHeapRegion implements AutoCloseable {
             UnsafeApi.freeMemory(allocation);
             allocation = 0;
         }
-    }
-
-    /** Overwrites this region with one of the same length. */
-    void copyFrom(final OffHeapRegion other) {
-        UnsafeApi.copyMemory(other.address, address, length);
     }
 }

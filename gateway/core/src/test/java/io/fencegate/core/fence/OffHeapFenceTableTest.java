@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.core.grant.Verdict;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,53 @@ final class OffHeapFenceTableTest extends FenceTableContract {
             assertEquals(2, copy.floor());
             assertEquals(FenceTable.NO_HANDLE, original.find(request("stock", 1)));
         }
+    }
+
+    @Test
+    void aTableGrowsForFencesBeyondItsLimitsAndStillAdmitsNoMore() {
+        try (OffHeapFenceTable table = new OffHeapFenceTable(2, 8, 64, SEED);
+                OffHeapFenceTable copy = table.newEmptyCopy()) {
+            for (int i = 0; i < 1000; i++) {
+                table.reserve(i + 1, table.usage().nameBytes() + 8);
+                assertEquals(i, table.raise(request("name-%03d".formatted(i), i + 1)));
+            }
+            table.reclaim(7);
+            copy.copyFrom(table);
+
+            assertEquals(999, copy.find(request("name-999", 1)));
+            assertEquals(FenceTable.NO_HANDLE, copy.find(request("name-007", 1)));
+            assertEquals(Verdict.TABLE_FULL, copy.checkOpen(request("new", 2000), true, true));
+            copy.limit(1000, 8000);
+            assertEquals(7, copy.raise(request("new", 2000)));
+            assertEquals(Verdict.TABLE_FULL, copy.checkOpen(request("x", 2001), true, true));
+            copy.limit(1001, 8000);
+            assertEquals(Verdict.OPENED, copy.checkOpen(request("x", 2001), true, true));
+        }
+    }
+
+    @Test
+    void aResourceCountsAsStoredWhileItHasARecordOrAMark() {
+        final RecordRef record = new RecordRef();
+        try (OffHeapFenceTable table = new OffHeapFenceTable(4, 64, 64, SEED)) {
+            table.restore(request("restored", 1), 1, 1, 0, 0, record.set(1, 1, 1));
+            table.raise(request("idle", 2));
+            table.mark(table.raise(request("marked", 3)));
+            final int written = table.raise(request("w", 4));
+            table.accepted(written, 4, 1, 0, record.set(1, 2, 2));
+            table.accepted(written, 4, 2, 0, record.set(1, 3, 3));
+            table.mark(written);
+            assertEquals(List.of(4L, 19L, 3L, 15L), countsOf(table.usage()));
+
+            table.accepted(written, 4, 3, 0, record.set(1, 4, RecordRef.DELETION_LOCATOR));
+            assertEquals(List.of(4L, 19L, 2L, 14L), countsOf(table.usage()));
+            table.reclaim(written);
+            table.reclaim(table.find(request("marked", 3)));
+            assertEquals(List.of(2L, 12L, 1L, 8L), countsOf(table.usage()));
+        }
+    }
+
+    private static List<Long> countsOf(final FenceUsage usage) {
+        return List.of((long) usage.resources(), usage.nameBytes(), (long) usage.stored(), usage.storedNameBytes());
     }
 
     @Test

@@ -56,6 +56,10 @@ final class LowestTokens {
         return size == 0;
     }
 
+    int capacity() {
+        return handles.length;
+    }
+
     int size() {
         return size;
     }

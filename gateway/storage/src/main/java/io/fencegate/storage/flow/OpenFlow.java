@@ -61,11 +61,17 @@ final class OpenFlow {
             // Once space is free again, the audit would blame the session's writes on the previous sender.
             return Verdict.STORAGE_FULL;
         }
-        return verdict == Verdict.TABLE_FULL && hasRoom && issuer.isOrderedAcrossResources() ? makeRoom(open) : verdict;
+        if (!hasRoom || !issuer.isOrderedAcrossResources()) {
+            return verdict;
+        }
+        final boolean replacesIdle =
+                verdict == Verdict.OPENED && reclaimer.hasSurplus() && fences.find(open) == FenceTable.NO_HANDLE;
+        return verdict == Verdict.TABLE_FULL || replacesIdle ? makeRoom(open) : verdict;
     }
 
     private Verdict makeRoom(final OpenRequest open) {
-        Verdict verdict = Verdict.TABLE_FULL;
+        reclaimer.reclaimOne();
+        Verdict verdict = fences.checkOpen(open, true, true);
         while (verdict == Verdict.TABLE_FULL && reclaimer.reclaimOne()) {
             verdict = fences.checkOpen(open, true, true);
         }

@@ -5,14 +5,14 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.storage.session.Sessions;
 
 /**
- * Chooses the fences that make room in a full table. A fence is idle if it has no record and no mark, and no session
+ * Chooses the fences that make room in a table that is full, or has enough idle ones. A fence is idle if it has no record and no mark, and no session
  * uses or pins it. The lowest tokens go first, so that grants which are yet to be opened stay above
  * {@link FenceTable#reclaimedToken()} for as long as possible.
  *
  * <p>One pass over the table finds a sixteenth of it. If a pass finds all idle fences, closes add to them, and the next
  * pass waits until a session has ended: a table that is really full refuses quickly.
  *
- * <p>The event loop's thread. Allocates once, when the table is first full.
+ * <p>The event loop's thread. Allocates for its first pass, and again when the table has doubled.
  */
 final class Reclaimer {
     private static final int BATCH_DIVISOR = 16;
@@ -25,11 +25,34 @@ final class Reclaimer {
     private LowestTokens candidates;
     private boolean hasAllCandidates;
     private long sessionsEnded;
+    private int idleFound;
+
+    /** The number of resources without a record from which enough of them are probably idle. */
+    private long surplusFrom;
 
     Reclaimer(final RulesContext context, final Sessions sessions) {
         this.context = context;
         this.sessions = sessions;
         fences = context.fences();
+        surplusFrom = fences.idleMax();
+    }
+
+    /** Returns whether a new name should replace an idle fence, although the table has room. */
+    boolean hasSurplus() {
+        if (fences.countWithoutRecord() < surplusFrom) {
+            return false;
+        }
+        if (candidates == null || candidates.isEmpty()) {
+            scan();
+        }
+        if (2L * idleFound >= fences.idleMax()) {
+            return true;
+        }
+        // Most are in use. Reclaiming the few others would refuse grants that are only moments old.
+        surplusFrom = (long) fences.countWithoutRecord() + fences.idleMax() - idleFound;
+        candidates.clear();
+        hasAllCandidates = false;
+        return false;
     }
 
     /** Reclaims and journals one fence. Returns false if none is idle, or there is no room for the record. */
@@ -74,8 +97,9 @@ final class Reclaimer {
     }
 
     private void scan() {
-        if (candidates == null) {
-            candidates = new LowestTokens(Math.max(BATCH_MIN, fences.size() / BATCH_DIVISOR));
+        final int batch = Math.max(BATCH_MIN, fences.size() / BATCH_DIVISOR);
+        if (candidates == null || batch >= 2 * candidates.capacity()) {
+            candidates = new LowestTokens(batch);
         }
         int idle = 0;
         int survivors = 0;
@@ -93,6 +117,7 @@ final class Reclaimer {
             }
         }
         candidates.sort();
+        idleFound = idle;
         hasAllCandidates = candidates.size() == idle;
         sessionsEnded = sessions.ended();
     }

@@ -1,6 +1,9 @@
 package io.fencegate.storage.line;
 
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.FenceUsage;
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.Durability;
@@ -55,6 +58,8 @@ public final class EventLoopAgent implements Agent {
     private volatile boolean isDraining;
     private volatile boolean isDrained;
     private volatile boolean isServing;
+    private volatile FenceUsage usage;
+    private boolean isReclaiming;
     private boolean hadWork;
     private long nowNs;
     private long epochOffsetNs;
@@ -105,6 +110,13 @@ public final class EventLoopAgent implements Agent {
             final NanoClock clock,
             final EpochClock epochClock) {
         this(limits, handover, errands.inquiry(), errands.older(), counters, clock, epochClock);
+    }
+
+    /** Publishes a table's use in the counters from now on. Any thread may call this, once it no longer changes the table. */
+    public void measure(final FenceUsage tableUsage, final GatewayScope scope) {
+        isReclaiming = scope.issuer().kind() != Issuer.Kind.COUNTER;
+        counters.fences(tableUsage, isReclaiming);
+        usage = tableUsage;
     }
 
     /** Starts serving with the recovered state, from the next duty cycle. Any thread may call this, once. */
@@ -263,6 +275,9 @@ public final class EventLoopAgent implements Agent {
         final long epochMs = epochClock.time();
         epochOffsetNs = epochMs * NANOS_PER_MILLI - nowNs;
         counters.heartbeat(epochMs);
+        if (usage != null) {
+            counters.fences(usage, isReclaiming);
+        }
         return dutyCycle.checkSessions();
     }
 }

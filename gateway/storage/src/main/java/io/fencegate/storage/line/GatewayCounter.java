@@ -87,7 +87,19 @@ public enum GatewayCounter {
     KEPT_BYTES(5122, "keptBytes", false, "bytes of records that are kept beyond the retained history"),
 
     /** The retention limit in bytes, or 0 if there is none. */
-    RETAIN_BYTES(5123, "retainBytes", false, "limit on the retained history, or 0");
+    RETAIN_BYTES(5123, "retainBytes", false, "limit on the retained history, or 0"),
+
+    /** Resources whose fences cannot be reclaimed. */
+    FENCES(5124, "fences", false, "resources whose fences cannot be reclaimed"),
+
+    /** The limit on resources; for a member, the lowest of its cluster. */
+    FENCES_MAX(5125, "fencesMax", false, "limit on resources"),
+
+    /** The total length of the names of {@link #FENCES}. */
+    NAME_BYTES(5126, "nameBytes", false, "length of the names that cannot be reclaimed"),
+
+    /** The limit on the total length of names; for a member, the lowest of its cluster. */
+    NAME_BYTES_MAX(5127, "nameBytesMax", false, "limit on the length of all names");
 
     static final long LONG_CYCLE_NS = 1_000_000;
 

@@ -2,6 +2,7 @@ package io.fencegate.storage.line;
 
 import io.aeron.Aeron;
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.FenceUsage;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.durability.CheckpointCounters;
 import io.fencegate.storage.durability.JournalTally;
@@ -26,6 +27,7 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
     private final AtomicCounter payloadBytes;
     private final AtomicCounter cycleLongest;
     private final RefusalLog refusalLog = new RefusalLog();
+    private final CapacityLog capacityLog = new CapacityLog(this);
 
     /** Allocates the counters in the media driver's file. Call it before the agents start. */
     public GatewayCounters(final Aeron aeron) {
@@ -166,6 +168,14 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
         }
     }
 
+    /** With {@code isReclaiming} false, every resource counts as one that cannot be reclaimed. */
+    void fences(final FenceUsage usage, final boolean isReclaiming) {
+        set(GatewayCounter.FENCES, isReclaiming ? usage.stored() : usage.resources());
+        set(GatewayCounter.NAME_BYTES, isReclaiming ? usage.storedNameBytes() : usage.nameBytes());
+        set(GatewayCounter.FENCES_MAX, usage.resourcesMax());
+        set(GatewayCounter.NAME_BYTES_MAX, usage.nameBytesMax());
+    }
+
     void sessionsMax(final int count) {
         set(GatewayCounter.SESSIONS_MAX, count);
     }
@@ -192,11 +202,12 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
     }
 
     /**
-     * Logs a refusal, if one is pending. Any thread but the event loop's.
+     * Logs a refusal if one is pending, and warns of a table that fills up. Any thread but the event loop's.
      *
      * @param isClosing whether to ignore the rate limit
      */
     public void logRefusal(final boolean isClosing) {
         refusalLog.poll(isClosing);
+        capacityLog.poll();
     }
 }

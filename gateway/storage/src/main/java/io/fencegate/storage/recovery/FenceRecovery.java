@@ -19,6 +19,7 @@ public final class FenceRecovery implements RecoveryHandler {
     private final String directory;
     private final boolean hasKey;
     private final Runnable onStarted;
+    private boolean mayExceedLimits;
 
     /**
      * Creates the handler.
@@ -36,6 +37,12 @@ public final class FenceRecovery implements RecoveryHandler {
         this.onStarted = onStarted;
     }
 
+    /** Sets whether the table is enlarged for a journal that exceeds its limits, and returns this handler. */
+    public FenceRecovery mayExceedLimits(final boolean isAllowed) {
+        mayExceedLimits = isAllowed;
+        return this;
+    }
+
     @Override
     public void onRecovering() {
         onStarted.run();
@@ -43,7 +50,9 @@ public final class FenceRecovery implements RecoveryHandler {
 
     @Override
     public void onRecovered(final int resources, final long nameBytes) {
-        if (resources > fences.capacity() || nameBytes > fences.nameBytesMax()) {
+        if (mayExceedLimits) {
+            fences.reserve(resources, nameBytes);
+        } else if (resources > fences.capacity() || nameBytes > fences.nameBytesMax()) {
             throw new FenceLimitsException(directory, resources, nameBytes, fences);
         }
     }

@@ -24,6 +24,9 @@ import org.agrona.CloseHelper;
  * <p>One thread, which writes as the good client.
  */
 final class FloodedGateway implements AutoCloseable {
+    /** A flood of new names fills this table within its time. */
+    static final int FENCES_MAX = 1 << 16;
+
     private static final long WARMUP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARMUP_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -43,7 +46,12 @@ final class FloodedGateway implements AutoCloseable {
         final SupervisedServer driver = deployment.server("driver", "driver");
         driver.start();
         driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
-        gateway = deployment.server("gateway", "gateway", "--floor", 0, deployment.options(Map.of()));
+        gateway = deployment.server(
+                "gateway",
+                "gateway",
+                "--floor",
+                0,
+                deployment.options(Map.of(Settings.FENCES_CAPACITY.name(), Integer.toString(FENCES_MAX))));
         gateway.start();
         final String aeronDirectory = gateway.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));

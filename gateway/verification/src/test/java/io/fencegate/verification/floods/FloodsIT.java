@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.SharedClassData;
@@ -36,8 +35,8 @@ class FloodsIT {
     /** Opens of what a flood needs, and in each of a few seconds as many refusals as are journaled of all resources. */
     private static final int JOURNALED_MAX = 1_000;
 
-    /** Each new name is journaled once, until there is no more room for fences. */
-    private static final int NAMES_MAX = Settings.FENCES_CAPACITY.reader().read(Settings.FENCES_CAPACITY.defaultText());
+    /** Each new name is journaled once, until the fence table is full. */
+    private static final int NAMES_MAX = FloodedGateway.FENCES_MAX;
 
     private static final long MEMORY_MAX = 256L << 20;
 
