@@ -15,7 +15,6 @@ import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.MemberJournalFiles;
-import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import java.nio.file.Path;
@@ -238,7 +237,6 @@ public final class GatewayMember implements AutoCloseable {
         @Override
         public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
             final boolean isUnfit = cause instanceof UnfitMemberException
-                    || cause instanceof FenceLimitsException
                     || cause instanceof SealKeyMissingException
                     || cause instanceof ScopeMismatchException
                     || cause instanceof JournalInUseException

@@ -17,6 +17,7 @@ import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.replica.service.DiskWatch;
+import io.fencegate.replica.service.LimitsFile;
 import io.fencegate.replica.service.LogAuthenticator;
 import io.fencegate.replica.service.MemberContext;
 import io.fencegate.replica.service.ReplicaService;
@@ -46,6 +47,8 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                 new QuorumState(),
                 new LogAuthenticator(),
                 new DiskWatch(config.gateway().journal()),
+                new LimitsFile(
+                        config.gateway(), memberId, config.node().members().size()),
                 doorbell::wake,
                 () -> node.wakeDriver(),
                 (agent, cause) -> listener.onStopped(
@@ -139,7 +142,8 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                                 memberContext.disk()::isLow,
                                 memberContext.quorum(),
                                 doorbell::wake)
-                        .withSpareLength(memberContext.disk()::spareLength));
+                        .withSpareLength(memberContext.disk()::spareLength)
+                        .withLimits(memberContext.limits().agreement()));
     }
 
     @Override

@@ -2,23 +2,25 @@ package io.fencegate.cluster.quorum;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.fencegate.cluster.rules.TableLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The layout of a confirmation, little-endian. The last field is a leader's fingerprint, or the bytes of a follower's
- * disk reserve that snapshots may use. Earlier releases omit it. Later versions may append fields.
+ * The layout of a confirmation, little-endian. The field at 32 is a leader's fingerprint, or the bytes of a follower's
+ * disk reserve that snapshots may use. The limits of the fence table are a follower's own, or those that a leader has
+ * found for all members; a sequencer has 0. Earlier releases omit these fields. Later versions may append fields.
  *
  * <pre>
- *   0        4          6       8         16         24            32            40
- *  +--------+----------+-------+---------+----------+-------------+-------------+
- *  | format | memberId | flags | logTerm | voteTerm | logPosition | last field  |
- *  +--------+----------+-------+---------+----------+-------------+-------------+
+ *   0        4          6       8         16         24            32            40          48          56
+ *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+
+ *  | format | memberId | flags | logTerm | voteTerm | logPosition | (see above) | resources | nameBytes |
+ *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+
  * </pre>
  */
 final class ConfirmationDescriptor {
     static final int LENGTH = 32;
-    static final int FULL_LENGTH = 40;
+    static final int FULL_LENGTH = 56;
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
@@ -42,6 +44,8 @@ final class ConfirmationDescriptor {
     private static final int LOG_POSITION_OFFSET = 24;
     private static final int FINGERPRINT_OFFSET = 32;
     private static final int SPARE_LENGTH_OFFSET = 32;
+    private static final int RESOURCES_OFFSET = 40;
+    private static final int NAME_BYTES_OFFSET = 48;
 
     private ConfirmationDescriptor() {}
 
@@ -66,7 +70,7 @@ final class ConfirmationDescriptor {
 
     /** Returns 0 if the message has none. */
     static long fingerprint(final DirectBuffer buffer, final int offset, final int length) {
-        return length < FULL_LENGTH ? 0 : buffer.getLong(offset + FINGERPRINT_OFFSET, LITTLE_ENDIAN);
+        return optional(buffer, offset, length, FINGERPRINT_OFFSET);
     }
 
     static void spareLength(final MutableDirectBuffer buffer, final long spareLength) {
@@ -75,7 +79,26 @@ final class ConfirmationDescriptor {
 
     /** Returns 0 if the message has none. */
     static long spareLength(final DirectBuffer buffer, final int offset, final int length) {
-        return length < FULL_LENGTH ? 0 : buffer.getLong(offset + SPARE_LENGTH_OFFSET, LITTLE_ENDIAN);
+        return optional(buffer, offset, length, SPARE_LENGTH_OFFSET);
+    }
+
+    static void limits(final MutableDirectBuffer buffer, final TableLimits limits) {
+        buffer.putLong(RESOURCES_OFFSET, limits.resources(), LITTLE_ENDIAN);
+        buffer.putLong(NAME_BYTES_OFFSET, limits.nameBytes(), LITTLE_ENDIAN);
+    }
+
+    /** Returns 0 if the message has no limits. */
+    static long resources(final DirectBuffer buffer, final int offset, final int length) {
+        return optional(buffer, offset, length, RESOURCES_OFFSET);
+    }
+
+    /** Returns 0 if the message has no limits. */
+    static long nameBytes(final DirectBuffer buffer, final int offset, final int length) {
+        return optional(buffer, offset, length, NAME_BYTES_OFFSET);
+    }
+
+    private static long optional(final DirectBuffer buffer, final int offset, final int length, final int field) {
+        return length < field + Long.BYTES ? 0 : buffer.getLong(offset + field, LITTLE_ENDIAN);
     }
 
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {

@@ -18,6 +18,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.aeron.election.StepDown;
+import io.fencegate.cluster.rules.LimitAgreement;
 import io.fencegate.cluster.rules.QuorumTracker;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -54,6 +55,10 @@ public final class Confirmations implements LongConsumer {
     private final PeerStream[] peers;
     private final int memberId;
     private LongSupplier spareLength = () -> 0;
+
+    /** Null for a service without a fence table. */
+    private LimitAgreement limits;
+
     private Subscription subscription;
     private StepDown stepDown;
     private int leaderId = NO_MEMBER;
@@ -107,6 +112,12 @@ public final class Confirmations implements LongConsumer {
         return this;
     }
 
+    /** Also exchanges the limits of the members' fence tables. Call it before the first duty cycle. */
+    public Confirmations withLimits(final LimitAgreement agreement) {
+        limits = agreement;
+        return this;
+    }
+
     @Override
     public void accept(final long nowMs) {
         if (subscription == null) {
@@ -119,6 +130,9 @@ public final class Confirmations implements LongConsumer {
         final boolean isHeartbeatDue = nowMs >= heartbeatMs || tracker.term() != leadingTerm;
         if (tracker.term() != leadingTerm) {
             tracker.onTerm(leadingTerm);
+            if (limits != null) {
+                limits.onTerm();
+            }
         }
         if (isHeartbeatDue) {
             heartbeatMs = nowMs + HEARTBEAT_MS;
@@ -198,6 +212,9 @@ public final class Confirmations implements LongConsumer {
         final int flags = LEADER_FLAG | (fingerprint != 0 && tracker.confirmedPosition() > 0 ? CONFIRMED_FLAG : 0);
         ConfirmationDescriptor.encode(message, memberId, flags, term, term, recorded);
         ConfirmationDescriptor.fingerprint(message, fingerprint);
+        if (limits != null) {
+            ConfirmationDescriptor.limits(message, limits.agreed());
+        }
         for (final PeerStream peer : peers) {
             if (peer != null) {
                 peer.trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs);
@@ -218,6 +235,9 @@ public final class Confirmations implements LongConsumer {
                     | (cannotCompare(term) ? CANNOT_COMPARE_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             ConfirmationDescriptor.spareLength(message, spareLength.getAsLong());
+            if (limits != null) {
+                ConfirmationDescriptor.limits(message, limits.own());
+            }
             if (peers[leaderId].trySend(message, ConfirmationDescriptor.FULL_LENGTH, nowMs)) {
                 sentPosition = recorded;
             }
@@ -269,6 +289,9 @@ public final class Confirmations implements LongConsumer {
         if (sender == memberId) {
             return;
         }
+        if (limits != null) {
+            onLimits(buffer, offset, length);
+        }
         if (!ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
             final long senderVoteTerm = ConfirmationDescriptor.voteTerm(buffer, offset);
             if (senderVoteTerm > logTerm) {
@@ -299,6 +322,19 @@ public final class Confirmations implements LongConsumer {
             if (ConfirmationDescriptor.hasFlag(buffer, offset, CONFIRMED_FLAG) && state.onLeaderConfirmed(logTerm)) {
                 onChange.run();
             }
+        }
+    }
+
+    private void onLimits(final DirectBuffer buffer, final int offset, final int length) {
+        final long logTerm = ConfirmationDescriptor.logTerm(buffer, offset);
+        final long resources = ConfirmationDescriptor.resources(buffer, offset, length);
+        final long nameBytes = ConfirmationDescriptor.nameBytes(buffer, offset, length);
+        if (ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
+            if (logTerm >= consensus.leadershipTermIdCounter().get()) {
+                limits.onLeader(resources, nameBytes);
+            }
+        } else if (logTerm == tracker.term() && ConfirmationDescriptor.voteTerm(buffer, offset) <= logTerm) {
+            limits.onFollower(ConfirmationDescriptor.memberId(buffer, offset), resources, nameBytes);
         }
     }
 }

@@ -5,8 +5,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory that a member needs when it leads. It is allocated at start, so that an election cannot fail for lack of
- * it.
+ * The memory that a member needs when it leads. It is allocated at start, and becomes resident as it is used.
  *
  * @param fences the table that includes uncommitted records
  * @param records the buffer of records that are not yet appended to the log

@@ -11,6 +11,7 @@ import io.fencegate.storage.GatewayConfig;
  * @param quorum the state of the confirmations
  * @param authenticator the credentials for the log
  * @param disk watches the free space
+ * @param limits the limits that all members have
  * @param wakeService ends the service thread's sleep
  * @param wakeConsensus ends the sleep of the thread that runs the consensus module and the media driver
  * @param failStop called when a background agent fails
@@ -20,6 +21,7 @@ public record MemberContext(
         QuorumState quorum,
         LogAuthenticator authenticator,
         DiskWatch disk,
+        LimitsFile limits,
         Runnable wakeService,
         Runnable wakeConsensus,
         FailStop failStop) {}

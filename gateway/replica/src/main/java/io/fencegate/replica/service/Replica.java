@@ -1,5 +1,6 @@
 package io.fencegate.replica.service;
 
+import io.fencegate.cluster.rules.TableLimits;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.recovery.RecoveryHandler;
@@ -8,7 +9,6 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.replica.transfer.JournalSeeding;
-import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.GatewayAgents;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.PartitionFile;
@@ -35,6 +35,7 @@ final class Replica implements AutoCloseable {
     private Journal journal;
     private MemberJournal memberJournal;
     private ReplicaState state;
+    private TableLimits limits;
 
     Replica(final MemberContext context) {
         this.context = context;
@@ -69,11 +70,24 @@ final class Replica implements AutoCloseable {
         snapshot.restore(state);
 
         agents.connect();
+        applyLimits();
+        agents.line().measure(fences.usage(), config.scope());
         agents.line().standBy();
         agents.startBackground(journal, memberJournal.toSync(), bounds);
         context.disk().watch(journal);
         agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS);
+        agents.runPeriodically(context.limits(), LimitsFile.INTERVAL_MS);
         agents.listen();
+    }
+
+    /** Gives both tables the limits that all members have, if those have changed. */
+    void applyLimits() {
+        final TableLimits agreed = context.limits().agreement().agreed();
+        if (agreed != limits) {
+            limits = agreed;
+            fences.limit((int) agreed.resources(), agreed.nameBytes());
+            leaderMemory.fences().limit((int) agreed.resources(), agreed.nameBytes());
+        }
     }
 
     /** Prepares to decide requests, from the committed state on. */
@@ -133,15 +147,14 @@ final class Replica implements AutoCloseable {
 
     private RecoveryHandler newRecovery() {
         CloseHelper.close(fences);
-        final FenceLimits limits = config.fences();
-        fences = new OffHeapFenceTable(
-                limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
+        fences = config.fences().newTable(new SecureRandom().nextLong());
         // Until recovery finds that the journal is numbered.
         fences.isNumbered(false);
         return new FenceRecovery(
-                fences,
-                config.journal().directory().toString(),
-                agents.sealer().hasKey() || config.scope().issuer().isExternal(),
-                () -> {});
+                        fences,
+                        config.journal().directory().toString(),
+                        agents.sealer().hasKey() || config.scope().issuer().isExternal(),
+                        () -> {})
+                .mayExceedLimits(true);
     }
 }

@@ -169,6 +169,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         }
         reportChecked();
         int work = leader.beforeRequests(cluster, writerSession, nowNs);
+        replica.applyLimits();
         int cycles = 0;
         int cycleWork;
         do {

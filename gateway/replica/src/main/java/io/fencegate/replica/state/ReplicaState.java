@@ -1,10 +1,10 @@
 package io.fencegate.replica.state;
 
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Issuer;
-import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
 import org.agrona.DirectBuffer;
 
@@ -233,10 +233,9 @@ public final class ReplicaState {
             throw new UnfitMemberException(
                     "the cluster verifies seals, but this member has no key; set seal.key.file as on the others");
         }
-        if (fences.checkOpen(fence, true, true) == Verdict.TABLE_FULL || record.handle() >= fences.capacity()) {
-            throw new UnfitMemberException("the cluster's fences do not fit in this member's table: resourcesMax="
-                    + fences.capacity() + " nameBytesMax=" + fences.nameBytesMax()
-                    + "; set fences.capacity and fences.names.length as on the others");
+        // The leader has admitted the name, whatever this member's limits are.
+        if (fences.find(fence) == FenceTable.NO_HANDLE) {
+            fences.reserve(record.handle() + 1, fences.usage().nameBytes() + fence.nameLength());
         }
         final int handle = fences.raise(fence, record.handle());
         if (handle != record.handle()) {

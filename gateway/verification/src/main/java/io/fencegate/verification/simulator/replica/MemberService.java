@@ -64,7 +64,13 @@ final class MemberService implements AutoCloseable {
         this.frontEnd = frontEnd;
         final GatewaySettings gateway = context.gateway();
         sealer = Sealer.of(gateway.keys().read());
-        fences = new OffHeapFenceTable(gateway.resourcesMax(), NAME_BYTES_MAX, gateway.payloadLengthMax(), memberId);
+        // Every other member starts with room for one name, so its table grows with the log and in recovery.
+        final boolean isSmall = memberId % 2 == 1;
+        fences = new OffHeapFenceTable(
+                isSmall ? 1 : gateway.resourcesMax(),
+                isSmall ? 1 : NAME_BYTES_MAX,
+                gateway.payloadLengthMax(),
+                memberId);
         memory = new LeaderMemory(
                 fences.newEmptyCopy(),
                 ThreadBuffers.get().proposals(memberId, context.settings().bufferSlack()));
@@ -180,6 +186,7 @@ final class MemberService implements AutoCloseable {
     }
 
     private Leadership newLeadership() {
+        fences.limit(context.gateway().resourcesMax(), NAME_BYTES_MAX);
         return new Leadership(
                 state,
                 memory,

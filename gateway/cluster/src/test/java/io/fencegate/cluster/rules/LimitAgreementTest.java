@@ -1,0 +1,58 @@
+package io.fencegate.cluster.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class LimitAgreementTest {
+    private static final TableLimits EARLIER = new TableLimits(10, 100);
+    private static final TableLimits HIGH = new TableLimits(1000, 9000);
+
+    @Test
+    void aHigherLimitAppliesOnceEveryMemberHasReportedItToOneLeader() {
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, EARLIER);
+        leader.onFollower(1, 1000, 9000);
+        assertEquals(EARLIER, leader.agreed());
+
+        leader.onTerm();
+        leader.onFollower(2, 2000, 5000);
+        assertEquals(EARLIER, leader.agreed());
+        leader.onFollower(1, 1000, 9000);
+        assertEquals(new TableLimits(1000, 5000), leader.agreed());
+    }
+
+    @Test
+    void aSilentMemberDoesNotLowerTheLimitButALowerReportDoes() {
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, HIGH);
+        leader.onFollower(1, 1000, 9000);
+        assertEquals(HIGH, leader.agreed());
+
+        leader.onFollower(1, 20, 9000);
+        assertEquals(new TableLimits(20, 9000), leader.agreed());
+    }
+
+    @Test
+    void aMemberOfAnEarlierReleaseHoldsTheLimitAtItsDefault() {
+        final LimitAgreement member = new LimitAgreement(0, 3, HIGH, EARLIER, HIGH);
+        member.onFollower(1, 1000, 9000);
+        member.onFollower(2, 0, 0);
+        assertEquals(EARLIER, member.agreed());
+
+        member.onLeader(1000, 9000);
+        assertEquals(HIGH, member.agreed());
+        member.onLeader(0, 0);
+        assertEquals(EARLIER, member.agreed());
+    }
+
+    @Test
+    void noMemberGoesAboveItsOwnLimits() {
+        final TableLimits own = new TableLimits(5, 5000);
+        final LimitAgreement member = new LimitAgreement(0, 3, own, EARLIER, HIGH);
+        assertEquals(own, member.agreed());
+
+        member.onLeader(1000, 9000);
+        assertEquals(own, member.agreed());
+        member.onLeader(0, 0);
+        assertEquals(new TableLimits(5, 100), member.agreed());
+    }
+}

@@ -1,0 +1,92 @@
+package io.fencegate.replica.service;
+
+import io.fencegate.cluster.rules.LimitAgreement;
+import io.fencegate.cluster.rules.TableLimits;
+import io.fencegate.core.grant.ResourceName;
+import io.fencegate.journal.backup.FileCopy;
+import io.fencegate.storage.FenceLimits;
+import io.fencegate.storage.GatewayConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.agrona.concurrent.Agent;
+
+/**
+ * Stores the limits that all members have in the file {@code limits} beside the journal, as two numbers. They then also
+ * apply after all members have restarted, although one stays down. Without the file, a member assumes the limits of an
+ * earlier release until it hears from a leader, or from all followers.
+ *
+ * <p>The agent has a thread of its own.
+ */
+public final class LimitsFile implements Agent {
+    static final long INTERVAL_MS = 500;
+
+    private static final int LENGTH_MAX = 64;
+
+    /** The defaults of the releases that report no limits, and stop at a fence beyond theirs. */
+    private static final TableLimits EARLIER_DEFAULTS = new TableLimits(1 << 16, 2 << 20);
+
+    private final Path file;
+    private final LimitAgreement agreement;
+    private TableLimits stored;
+
+    /** Reads the file, if there is one. */
+    public LimitsFile(final GatewayConfig config, final int memberId, final int members) {
+        file = config.journal().directory().toAbsolutePath().normalize().resolveSibling("limits");
+        final FenceLimits own = config.fences();
+        final TableLimits unreported = ofEarlierRelease(own);
+        stored = read().orElse(null);
+        agreement = new LimitAgreement(
+                memberId,
+                members,
+                new TableLimits(own.resourcesMax(), own.nameBytesMax()),
+                unreported,
+                stored == null ? unreported : stored);
+    }
+
+    /** {@return the agreement whose result is stored} */
+    public LimitAgreement agreement() {
+        return agreement;
+    }
+
+    @Override
+    public int doWork() {
+        final TableLimits agreed = agreement.agreed();
+        if (agreed.equals(stored)) {
+            return 0;
+        }
+        try {
+            FileCopy.writeAtomically(file, agreed.resources() + " " + agreed.nameBytes() + "\n");
+            stored = agreed;
+        } catch (final IOException diskFull) {
+            // The next duty cycle tries again, and a member serves without the file.
+        }
+        return 0;
+    }
+
+    @Override
+    public String roleName() {
+        return "gate-limits";
+    }
+
+    /** Returns the limits that an earlier release has with the same settings. Names get all their space by default. */
+    private static TableLimits ofEarlierRelease(final FenceLimits own) {
+        final boolean areNamesUnset = own.nameBytesMax() == (long) own.resourcesMax() * ResourceName.LENGTH_MAX;
+        return new TableLimits(
+                own.isAutomatic() ? EARLIER_DEFAULTS.resources() : own.resourcesMax(),
+                areNamesUnset ? EARLIER_DEFAULTS.nameBytes() : own.nameBytesMax());
+    }
+
+    private Optional<TableLimits> read() {
+        try {
+            final String text = FileCopy.readStart(file, LENGTH_MAX);
+            if (!text.matches("[1-9]\\d{0,17} [1-9]\\d{0,17}\n")) {
+                return Optional.empty();
+            }
+            final String[] numbers = text.strip().split(" ");
+            return Optional.of(new TableLimits(Long.parseLong(numbers[0]), Long.parseLong(numbers[1])));
+        } catch (final IOException missing) {
+            return Optional.empty();
+        }
+    }
+}
