@@ -14,6 +14,8 @@ final class MetricHelp {
             case "up" -> "1 while the server runs, otherwise 0.";
             case "ready" -> "1 while the server is ready, otherwise 0.";
             case "pid" -> "Process id.";
+            case "diskBytes" -> "Size of the file system that holds the server's data.";
+            case "diskFreeBytes" -> "Bytes of that file system that the server may still use.";
             case "errorLog" -> "Occurrences of each distinct error in the error log.";
             default ->
                 switch (role) {

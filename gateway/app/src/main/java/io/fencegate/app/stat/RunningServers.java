@@ -43,6 +43,7 @@ final class RunningServers {
             SystemCounterDescriptor.CONTROL_PROTOCOL_VERSION);
 
     private final Path directory;
+    private final Path journal;
     private final Path driver;
     private final List<Path> nodes;
     private final List<Path> members;
@@ -51,11 +52,13 @@ final class RunningServers {
 
     private RunningServers(
             final Path directory,
+            final Path journal,
             final Path driver,
             final List<Path> nodes,
             final List<Path> members,
             final Predicate<Path> isRead) {
         this.directory = directory;
+        this.journal = journal;
         this.members = members;
         this.driver = driver;
         this.nodes = nodes;
@@ -80,6 +83,7 @@ final class RunningServers {
             final Configuration configuration, final Path directory, final Path driver, final Predicate<Path> isRead) {
         final RunningServers stats = new RunningServers(
                 directory,
+                DataDirectory.journalOf(configuration, directory),
                 driver,
                 SharedMemory.of(configuration).nodes(DataDirectory.sequencer(directory)),
                 members(configuration, directory),
@@ -88,7 +92,7 @@ final class RunningServers {
         for (int index = 0; index < partitions; index++) {
             final Path own = PartitionDirectories.of(directory, index);
             stats.partitions.add(new RunningServers(
-                    own, Drivers.directory(configuration, own), List.of(), members(configuration, own), isRead));
+                    own, own, Drivers.directory(configuration, own), List.of(), members(configuration, own), isRead));
         }
         return stats;
     }
@@ -140,13 +144,23 @@ final class RunningServers {
         for (final Path node : directories) {
             try (CountersFile counters = open(node)) {
                 if (counters != null) {
-                    stats.add(NodeCounters.read(node, counters));
+                    stats.add(withDisk(NodeCounters.read(node, counters), DataDirectory.sequencer(directory)));
                 }
             } catch (final IOException unreadable) {
                 throw unreadable(node, unreadable);
             }
         }
         return stats;
+    }
+
+    /** Adds the space of the file system that holds a server's data, unless this user cannot reach that. */
+    private static ServerStats withDisk(final ServerStats server, final Path data) {
+        final long length = data.toFile().getTotalSpace();
+        if (length > 0) {
+            server.put("diskBytes", length);
+            server.put("diskFreeBytes", data.toFile().getUsableSpace());
+        }
+        return server;
     }
 
     private CountersFile open(final Path aeronDirectory) throws IOException {
@@ -167,7 +181,7 @@ final class RunningServers {
                     aeronDirectory,
                     (count, first, last, error) -> member.add("errorLog", CountersFile.firstLine(error), count));
             member.markMonotonic("errorLog");
-            stats.add(member);
+            stats.add(withDisk(member, GatewayDirectory.member(directory, id)));
         } catch (final IOException unreadable) {
             throw unreadable(aeronDirectory, unreadable);
         }
@@ -203,7 +217,7 @@ final class RunningServers {
                 gateway.put("state", ServerHealth.GONE);
             }
             if (!gateway.text("state").equals("-")) {
-                stats.add(gateway);
+                stats.add(withDisk(gateway, journal));
             }
             stats.add(system);
         } catch (final IOException unreadable) {
