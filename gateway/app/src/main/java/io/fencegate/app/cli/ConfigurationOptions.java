@@ -1,6 +1,7 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.assembly.config.AeronSettings;
+import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.ConfigurationValidator;
@@ -160,7 +161,7 @@ public final class ConfigurationOptions {
         final Properties before = (Properties) System.getProperties().clone();
         try {
             AeronSettings.apply(sources);
-            final Configuration configuration = Configuration.of(Settings.all(), sources);
+            final Configuration configuration = ClusterSettings.apply(Configuration.of(Settings.all(), sources));
             ConfigurationValidator.check(configuration);
             return configuration;
         } catch (final ConfigurationException invalid) {

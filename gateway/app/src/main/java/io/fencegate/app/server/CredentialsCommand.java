@@ -1,25 +1,25 @@
 package io.fencegate.app.server;
 
 import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.secret.Admissions;
+import io.fencegate.assembly.secret.NewLogin;
 import io.fencegate.assembly.secret.PrivateFile;
 import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
-import io.fencegate.core.login.LoginVerifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,20 +46,15 @@ import picocli.CommandLine.Parameters;
                     + " to other users."
         })
 public final class CredentialsCommand implements Callable<Integer> {
-    /** Key derivation is slow for a secret that the user supplies, because it may be guessable. */
-    private static final int ITERATIONS_OF_GIVEN = 65_536;
-
-    /** A random secret cannot be guessed at any speed. */
-    private static final int ITERATIONS_OF_GENERATED = LoginVerifier.ITERATIONS_MIN;
-
-    private static final int SECRET_BYTES = 24;
-
     private final Terminal terminal;
 
     @Mixin
     private OutputOptions output;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "Credentials file; add creates it if needed.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "Credentials file, or a cluster's secret file; add creates the former if needed.")
     private Path file;
 
     @Parameters(
@@ -132,19 +127,30 @@ public final class CredentialsCommand implements Callable<Integer> {
                     "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
                             + "; remove one first");
         }
-        final SecureRandom random = new SecureRandom();
-        final String secret = stdin ? read() : HexFormat.of().formatHex(randomBytes(random, SECRET_BYTES));
-        validateSecret(principal, secret);
-        final LoginVerifier verifier = LoginVerifier.of(
-                secret.getBytes(StandardCharsets.UTF_8),
-                randomBytes(random, LoginVerifier.SALT_LENGTH),
-                stdin ? ITERATIONS_OF_GIVEN : ITERATIONS_OF_GENERATED);
-        final CredentialBook changed = limited(table.with(principal, verifier), principal);
+        final NewLogin login =
+                stdin ? NewLogin.of(principal, validated(principal, read())) : NewLogin.generate(principal);
+        final CredentialBook changed = limited(table.with(principal, login.verifier()), principal);
         if (client != null) {
-            PrivateFile.create(client, principal.name() + ":" + secret + "\n");
+            PrivateFile.create(client, login.line() + "\n");
         }
-        PrivateFile.replace(file, changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
-        printAdded(principal, changed.prefix(principal).text(), secret);
+        final String text =
+                ClusterSecret.PRINCIPAL.whole(changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
+        PrivateFile.replace(file, isOperatorOfSecret(principal) ? withOperator(text, login) : text);
+        printAdded(principal, changed.prefix(principal).text(), login.secret());
+    }
+
+    private boolean isOperatorOfSecret(final Principal principal) {
+        return principal.name().equals(ClusterSecret.OPERATOR)
+                && ClusterSecret.read(file).isPresent();
+    }
+
+    private static String withOperator(final String text, final NewLogin login) {
+        final String others = ClusterSecret.OPERATOR_LOGIN
+                .of(text)
+                .lines()
+                .filter(line -> !line.startsWith(ClusterSecret.OPERATOR + ":"))
+                .collect(Collectors.joining("\n"));
+        return ClusterSecret.OPERATOR_LOGIN.whole(others + "\n" + login.line());
     }
 
     private CredentialBook limited(final CredentialBook table, final Principal principal) {
@@ -177,6 +183,12 @@ public final class CredentialsCommand implements Callable<Integer> {
         if (!table.knows(principal)) {
             throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
         }
+        if (isOperatorOfSecret(principal)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot remove the operator of a cluster's secret file, with whose login the servers check in: name="
+                            + principal.name() + "; add it again to replace its secret");
+        }
         final CredentialBook rest = table.without(principal);
         if (rest.isEmpty()) {
             throw new CommandException(
@@ -185,7 +197,7 @@ public final class CredentialsCommand implements Callable<Integer> {
                             + "; to turn authentication off, unset sequencer.credentials.file and"
                             + " gateway.credentials.file");
         }
-        PrivateFile.replace(file, rest.format(PrivateFile.read(file)));
+        PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(rest.format(PrivateFile.read(file))));
         terminal.print(
                 output.json()
                         ? new JsonObject()
@@ -205,20 +217,15 @@ public final class CredentialsCommand implements Callable<Integer> {
         }
     }
 
-    private static void validateSecret(final Principal principal, final String secret) {
+    private static String validated(final Principal principal, final String secret) {
         if (secret.chars().anyMatch(Character::isISOControl)) {
             throw new CommandException(ExitCode.USAGE, "a secret must be one line without control characters");
         }
         try {
             Login.of(principal.name(), secret);
+            return secret;
         } catch (final IllegalArgumentException noSecret) {
             throw new CommandException(ExitCode.USAGE, noSecret.getMessage());
         }
-    }
-
-    private static byte[] randomBytes(final SecureRandom random, final int length) {
-        final byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return bytes;
     }
 }

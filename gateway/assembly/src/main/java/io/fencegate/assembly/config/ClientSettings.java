@@ -65,7 +65,8 @@ public final class ClientSettings {
             return Login.NONE;
         }
         try {
-            final Login login = LoginFile.read(file.get());
+            final Optional<String> secret = ClusterSecret.read(file.get());
+            final Login login = secret.isPresent() ? operatorOf(secret.get(), file.get()) : LoginFile.read(file.get());
             return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
         } catch (final IllegalArgumentException noLogin) {
             throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
@@ -75,5 +76,18 @@ public final class ClientSettings {
                     "cannot read the credentials: file=" + file.get() + " reason="
                             + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
         }
+    }
+
+    private static Login operatorOf(final String secret, final Path file) {
+        final List<String> lines = ClusterSecret.OPERATOR_LOGIN
+                .of(secret)
+                .lines()
+                .filter(line -> line.startsWith(ClusterSecret.OPERATOR + ":"))
+                .toList();
+        if (lines.size() != 1) {
+            throw new IllegalArgumentException("the secret file must have one line 'operator " + ClusterSecret.OPERATOR
+                    + ":SECRET': file=" + file + " lines=" + lines.size());
+        }
+        return Login.of(ClusterSecret.OPERATOR, lines.get(0).substring(ClusterSecret.OPERATOR.length() + 1));
     }
 }

@@ -89,8 +89,7 @@ public final class ConfigurationValidator {
         if (!Settings.isReplicated(configuration)) {
             return;
         }
-        final String origin = configuration.origin(Settings.JOURNAL_DURABILITY);
-        final boolean isChosen = !origin.equals(Configuration.DEFAULT_ORIGIN) && !origin.startsWith("profile ");
+        final boolean isChosen = !ClusterSettings.isUnset(configuration, Settings.JOURNAL_DURABILITY);
         final boolean isOther = !Settings.REPLICATED.equalsIgnoreCase(configuration.text(Settings.JOURNAL_DURABILITY));
         if (isChosen && isOther || configuration.get(Settings.GATEWAY_NODES).equals(Optional.of(ClusterSize.ONE))) {
             conflicts.add(describe(configuration, Settings.GATEWAY_NODES) + " contradicts "

@@ -173,6 +173,21 @@ public final class Settings {
             "Growth of a replicated gateway's Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A member keeps about three times this much log.");
 
+    public static final Setting<List<String>> CLUSTER_MEMBERS = new Setting<>(
+            "cluster.members",
+            "",
+            ClusterSettings::parseMembers,
+            "The 3 or 5 hosts of fencegate server, as host[:port],host[:port],host[:port], in the same order"
+                    + " everywhere. The port is 13110 by default. It gives the defaults of sequencer.members,"
+                    + " gateway.members, journal.durability and the clients' addresses.");
+
+    public static final Setting<Optional<Path>> CLUSTER_SECRET_FILE = new Setting<>(
+            "cluster.secret.file",
+            "",
+            Readers.optional(Readers.path()),
+            "File from fencegate server secret. It is the default of seal.key.file and the three credentials files,"
+                    + " and makes admin the operator. A proxy never uses its login.");
+
     public static final Setting<Long> CLUSTER_LEADER_TIMEOUT = new Setting<>(
             "cluster.leader.timeout",
             "1s",
@@ -556,6 +571,8 @@ public final class Settings {
                 GATEWAY_MEMBERS,
                 GATEWAY_SNAPSHOT_LENGTH,
                 GATEWAY_LOG_BUDGET,
+                CLUSTER_MEMBERS,
+                CLUSTER_SECRET_FILE,
                 CLUSTER_LEADER_TIMEOUT,
                 GATEWAY_CORES,
                 GATEWAY_IDLE,

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.secret;
 
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.login.SecretFile;
@@ -19,13 +20,13 @@ public final class PrivateFile {
     private PrivateFile() {}
 
     /**
-     * Reads a credentials file, whose mode {@link SecretFile} must accept.
+     * Reads a credentials file, or that part of a cluster's secret file, whose mode {@link SecretFile} must accept.
      *
      * @throws CommandException USAGE if it is missing, too long, unreadable or accessible to others
      */
     public static String read(final Path file) {
         try {
-            return SecretFile.read(file, "credentials", LENGTH_MAX);
+            return ClusterSecret.PRINCIPAL.of(SecretFile.read(file, "credentials", LENGTH_MAX));
         } catch (final IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {

@@ -1,5 +1,6 @@
 package io.fencegate.assembly.secret;
 
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
@@ -148,7 +149,7 @@ public final class SealKeyFile {
 
     private static String read(final Path path) {
         try {
-            return SecretFile.read(path, "key", PrivateFile.LENGTH_MAX);
+            return ClusterSecret.KEY.of(SecretFile.read(path, "key", PrivateFile.LENGTH_MAX));
         } catch (final IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {
@@ -199,14 +200,15 @@ public final class SealKeyFile {
 
     private void replace(final List<String> lines) {
         try {
-            AtomicFile.replace(path, String.join("\n", lines) + "\n");
+            AtomicFile.replace(path, ClusterSecret.KEY.whole(String.join("\n", lines) + "\n"));
         } catch (final IOException unwritable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot write the key: file=" + path + " reason=" + reason(unwritable));
         }
     }
 
-    private static String randomDigits() {
+    /** Returns a new key, as a line of the file. */
+    public static String randomDigits() {
         final byte[] bytes = new byte[SealKey.LENGTH];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);

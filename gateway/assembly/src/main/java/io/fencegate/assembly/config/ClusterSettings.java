@@ -1,0 +1,119 @@
+package io.fencegate.assembly.config;
+
+import io.fencegate.client.connection.address.GatewayAddress;
+import io.fencegate.client.connection.address.HostPort;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Derives the settings of servers and clients from {@code cluster.members} and {@code cluster.secret.file}. A setting
+ * that the user has given stays.
+ *
+ * <p>Thread-safe.
+ */
+public final class ClusterSettings {
+    private static final int DEFAULT_PORT = 13_110;
+
+    /** From a host's port to that of its gateway member, as between the two default ports. */
+    private static final int GATEWAY_OFFSET = 30;
+
+    private static final int PORT_MAX = 65_500;
+
+    private ClusterSettings() {}
+
+    /**
+     * Returns the configuration with the derived settings.
+     *
+     * @throws ConfigurationException if another setting lists different members
+     */
+    public static Configuration apply(final Configuration configuration) {
+        return withSecret(withMembers(configuration));
+    }
+
+    /** Returns whether the user has left a setting to its default or to the profile. */
+    public static boolean isUnset(final Configuration configuration, final Setting<?> setting) {
+        final String origin = configuration.origin(setting);
+        return origin.equals(Configuration.DEFAULT_ORIGIN) || origin.startsWith("profile ");
+    }
+
+    /** Returns each host as {@code host:port}. */
+    static List<String> parseMembers(final String text) {
+        final List<String> members = new ArrayList<>();
+        for (final String address : text.isBlank() ? new String[0] : text.split(",", -1)) {
+            final HostPort member = HostPort.parse("member " + members.size(), address.strip(), DEFAULT_PORT);
+            if (member.port() > PORT_MAX) {
+                throw new IllegalArgumentException("a host's port must be at most " + PORT_MAX);
+            }
+            if (members.contains(member.toString())) {
+                throw new IllegalArgumentException(member + " is given twice");
+            }
+            members.add(member.toString());
+        }
+        if (!members.isEmpty() && members.size() != 3 && members.size() != 5) {
+            throw new IllegalArgumentException("expected 3 or 5 hosts; for one host, use fencegate up");
+        }
+        return List.copyOf(members);
+    }
+
+    private static Configuration withMembers(final Configuration configuration) {
+        final List<String> nodes = configuration.get(Settings.CLUSTER_MEMBERS);
+        if (nodes.isEmpty()) {
+            return configuration;
+        }
+        final List<String> gateways = nodes.stream()
+                .map(node -> HostPort.parse("member", node, DEFAULT_PORT))
+                .map(node -> node.host() + ":" + (node.port() + GATEWAY_OFFSET))
+                .toList();
+        requireSame(configuration, Settings.SEQUENCER_MEMBERS, nodes);
+        requireSame(configuration, Settings.GATEWAY_MEMBERS, gateways);
+        return withDefaults(
+                configuration,
+                Settings.CLUSTER_MEMBERS,
+                Map.of(
+                        Settings.SEQUENCER_MEMBERS, String.join(",", nodes),
+                        Settings.GATEWAY_MEMBERS, String.join(",", gateways),
+                        Settings.JOURNAL_DURABILITY, Settings.REPLICATED,
+                        Settings.CLIENT_SEQUENCER_ENDPOINTS,
+                                IntStream.range(0, nodes.size())
+                                        .mapToObj(node -> node + "=" + nodes.get(node))
+                                        .collect(Collectors.joining(",")),
+                        Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(String.join(",", gateways))));
+    }
+
+    private static void requireSame(
+            final Configuration configuration, final Setting<List<String>> setting, final List<String> derived) {
+        if (!configuration.get(setting).isEmpty() && !configuration.get(setting).equals(derived)) {
+            throw new ConfigurationException("cluster.members gives " + setting.name() + "=" + String.join(",", derived)
+                    + ", but that is " + configuration.text(setting) + " (" + configuration.origin(setting)
+                    + "); remove one of the two");
+        }
+    }
+
+    private static Configuration withSecret(final Configuration configuration) {
+        if (configuration.get(Settings.CLUSTER_SECRET_FILE).isEmpty()) {
+            return configuration;
+        }
+        final String file = configuration.text(Settings.CLUSTER_SECRET_FILE);
+        return withDefaults(
+                configuration,
+                Settings.CLUSTER_SECRET_FILE,
+                Map.of(
+                        Settings.SEAL_KEY_FILE, file,
+                        Settings.SEQUENCER_CREDENTIALS_FILE, file,
+                        Settings.GATEWAY_CREDENTIALS_FILE, file,
+                        Settings.CLIENT_CREDENTIALS_FILE, file,
+                        Settings.SEQUENCER_OPERATOR, ClusterSecret.OPERATOR,
+                        Settings.PROXY_LOGIN_REQUIRED, "true"));
+    }
+
+    private static Configuration withDefaults(
+            final Configuration configuration, final Setting<?> origin, final Map<Setting<?>, String> derived) {
+        final Map<Setting<?>, String> unset = new HashMap<>(derived);
+        unset.keySet().removeIf(setting -> !isUnset(configuration, setting));
+        return configuration.with(unset, origin.name());
+    }
+}

@@ -1,0 +1,53 @@
+package io.fencegate.assembly.secret;
+
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.LoginVerifier;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+
+/**
+ * A login that is being added, with the verifier that servers store for it. Immutable.
+ *
+ * @param principal its name
+ * @param secret what the client keeps
+ * @param verifier with a new salt
+ */
+public record NewLogin(Principal principal, String secret, LoginVerifier verifier) {
+    /** Key derivation is slow for a secret that the user supplies, because it may be guessable. */
+    private static final int ITERATIONS_OF_GIVEN = 65_536;
+
+    private static final int SECRET_BYTES = 24;
+
+    /** Returns a login with a random secret, which cannot be guessed at any speed. */
+    public static NewLogin generate(final Principal principal) {
+        return of(principal, HexFormat.of().formatHex(randomBytes(SECRET_BYTES)), LoginVerifier.ITERATIONS_MIN);
+    }
+
+    /** Returns a login with the user's secret. */
+    public static NewLogin of(final Principal principal, final String secret) {
+        return of(principal, secret, ITERATIONS_OF_GIVEN);
+    }
+
+    /** {@return the line of a login file, without its line end} */
+    public String line() {
+        return principal.name() + ":" + secret;
+    }
+
+    @Override
+    public String toString() {
+        return principal.name();
+    }
+
+    private static NewLogin of(final Principal principal, final String secret, final int iterations) {
+        final byte[] salt = randomBytes(LoginVerifier.SALT_LENGTH);
+        return new NewLogin(
+                principal, secret, LoginVerifier.of(secret.getBytes(StandardCharsets.UTF_8), salt, iterations));
+    }
+
+    private static byte[] randomBytes(final int length) {
+        final byte[] bytes = new byte[length];
+        new SecureRandom().nextBytes(bytes);
+        return bytes;
+    }
+}
