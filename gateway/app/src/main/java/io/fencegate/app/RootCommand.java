@@ -2,13 +2,10 @@ package io.fencegate.app;
 
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.NativeDirectory;
+import io.fencegate.app.cli.Version;
 import io.fencegate.assembly.config.ValueSyntax;
 import io.fencegate.assembly.output.Terminal;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -69,19 +66,12 @@ public abstract class RootCommand implements Callable<Integer> {
                     .execute(args);
             if (exitCode == 0 && commandLine.isVersionHelpRequested() && !commandLine.isUsageHelpRequested()) {
                 // Programs read standard output as a single line.
-                commandLine.getErr().println("commit " + commit());
+                commandLine.getErr().println("commit " + Version.commit());
                 commandLine.getErr().flush();
             }
             return exitCode;
         } catch (final Throwable unexpected) {
             return failures.report(unexpected, false);
-        }
-    }
-
-    /** Returns the commit that the build recorded when it packaged this class. */
-    private static String commit() throws IOException {
-        try (InputStream recorded = RootCommand.class.getResourceAsStream("commit.txt")) {
-            return recorded == null ? "unknown" : new String(recorded.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
@@ -93,8 +83,7 @@ public abstract class RootCommand implements Callable<Integer> {
     private static final class VersionProvider implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            final String version = RootCommand.class.getPackage().getImplementationVersion();
-            return new String[] {"fencegate " + Objects.requireNonNullElse(version, "(not packaged)")};
+            return new String[] {"fencegate " + Version.number()};
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
  * The value of {@code --node}: an index, or {@code hostname}. Declare the option with
  * {@code converter = NodeChoice.Converter.class}.
  *
- * <p>Immutable.
+ * <p>Not thread-safe.
  */
 public final class NodeChoice {
     /** The end of the option's description. */
@@ -35,7 +36,7 @@ public final class NodeChoice {
     private static final String HOSTNAME = "hostname";
     private static final Pattern ORDINAL = Pattern.compile("[^.]*-(\\d{1,9})(?:\\..*)?");
 
-    private final OptionalInt given;
+    private OptionalInt given;
 
     private NodeChoice(final OptionalInt given) {
         this.given = given;
@@ -61,8 +62,19 @@ public final class NodeChoice {
      * @throws CommandException USAGE if the host name selects no node, or several
      */
     public int index(final Configuration configuration, final Setting<List<String>> members, final Terminal terminal) {
-        return given.orElseGet(() ->
-                indexOfHost(hostName(terminal), members.name(), configuration.get(members), terminal::printNotice));
+        if (given.isEmpty()) {
+            given = OptionalInt.of(
+                    indexOfHost(hostName(terminal), members.name(), configuration.get(members), terminal::printNotice));
+        }
+        return given.getAsInt();
+    }
+
+    /** Returns the node's address, or nothing if its index is out of range. It throws as {@link #index} does. */
+    public Optional<String> entry(
+            final Configuration configuration, final Setting<List<String>> members, final Terminal terminal) {
+        final int index = index(configuration, members, terminal);
+        final List<String> entries = configuration.get(members);
+        return index >= 0 && index < entries.size() ? Optional.of(entries.get(index)) : Optional.empty();
     }
 
     static int indexOfHost(

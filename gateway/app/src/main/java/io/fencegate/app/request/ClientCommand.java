@@ -113,7 +113,7 @@ public abstract class ClientCommand implements Callable<Integer> {
      * @throws CommandException if the client fails
      */
     protected final <T> T withClient(final Configuration settings, final Function<FencegateClient, T> action) {
-        configuration = settings;
+        configuration = target == Target.SEQUENCER ? settings : options.withGateways(settings);
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
         requireEndpoints();
         progress = Progress.start(terminal, waitingFor());
@@ -253,7 +253,8 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** Returns whether a gateway is configured. */
     protected final boolean hasGateway() {
-        return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty()
+                || options.discoversGateways(configuration);
     }
 
     /** Returns whether a sequencer is configured. */
@@ -352,7 +353,8 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
         if (!known && options.hasRemoteUrl()) {
             throw new CommandException(
-                    ExitCode.NOT_REACHABLE, "the connection string names no gateway; add gateway=HOST to it");
+                    ExitCode.NOT_REACHABLE,
+                    "the connection string names no gateway; add gateway=HOST or gateway=auto to it");
         }
         if (!known) {
             final Optional<String> denial =

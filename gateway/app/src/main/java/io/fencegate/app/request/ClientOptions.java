@@ -9,15 +9,20 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.LocalEndpoints;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.login.Login;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,6 +30,8 @@ import picocli.CommandLine.Spec;
 
 /** The options of every client command: the servers' addresses, the login and the timeout. */
 public final class ClientOptions {
+    private static final long DISCOVERY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     @Mixin
     private ConfigurationOptions configuration;
 
@@ -35,7 +42,7 @@ public final class ClientOptions {
             names = "--url",
             paramLabel = "URL",
             description =
-                    "Connection string, such as fencegate://seq0,seq1,seq2?gateway=gw. Default: $FENCEGATE_URL, else the local 'fencegate up'.")
+                    "Connection string, such as fencegate://a,b,c?gateway=auto. Default: $FENCEGATE_URL, else the local 'fencegate up'.")
     private String urlText;
 
     @Option(names = "--sequencer", paramLabel = "ENDPOINTS", description = "The sequencer's nodes: 0=host:port,…")
@@ -62,12 +69,12 @@ public final class ClientOptions {
     }
 
     /** Returns whether {@code --print-config} was given. */
-    boolean printOnly() {
+    public boolean printOnly() {
         return configuration.printOnly();
     }
 
     /** Returns the absolute path of the local data directory. */
-    Path directory(final Terminal terminal) {
+    public Path directory(final Terminal terminal) {
         return url.directory()
                 .filter(given -> !hasDirectoryFlag())
                 .map(given -> given.toAbsolutePath().normalize())
@@ -77,7 +84,7 @@ public final class ClientOptions {
     }
 
     /** Reads and validates the configuration. */
-    Configuration read(final Terminal terminal) {
+    public Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
         final List<Source> defaults = new ArrayList<>();
         final Path endpoints = LocalEndpoints.file(directory(terminal));
@@ -98,6 +105,38 @@ public final class ClientOptions {
         return configuration.read(terminal, defaults, flags);
     }
 
+    /** Returns whether the gateways are to be discovered: the URL says so, and nothing of a higher rank names them. */
+    public boolean discoversGateways(final Configuration settings) {
+        final boolean isNamed = gateway != null
+                || !hasUrlFlag()
+                        && !settings.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        return url.isGatewayDiscovered() && !isNamed;
+    }
+
+    /**
+     * Returns the configuration with the gateways of {@code gateway=auto}. It asks again until the timeout.
+     *
+     * @throws CommandException NOT_REACHABLE if no host names them
+     */
+    Configuration withGateways(final Configuration settings) {
+        final long deadlineNs =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.get(Settings.CLIENT_TIMEOUT));
+        while (discoversGateways(settings)) {
+            try {
+                final String channel = GatewayDiscovery.channelOf(
+                        settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
+                        Duration.ofNanos(deadlineNs - System.nanoTime()));
+                return settings.with(Map.of(Settings.CLIENT_GATEWAY_CHANNEL, channel), "gateway=auto");
+            } catch (final NotReachableException silent) {
+                if (deadlineNs - System.nanoTime() < 2 * DISCOVERY_PAUSE_NS) {
+                    throw new CommandException(ExitCode.NOT_REACHABLE, silent.getMessage());
+                }
+                LockSupport.parkNanos(DISCOVERY_PAUSE_NS);
+            }
+        }
+        return settings;
+    }
+
     /** Returns the login in the connection string, unless {@code --credentials} overrides it. */
     Optional<Login> login(final boolean isSignatureRequired) {
         return url.login()
@@ -116,7 +155,7 @@ public final class ClientOptions {
     }
 
     /** Returns whether a connection string names the sequencer, so that the local system is not used. */
-    boolean hasRemoteUrl() {
+    public boolean hasRemoteUrl() {
         return !url.isLocal();
     }
 

@@ -8,6 +8,7 @@ import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +57,14 @@ public final class GatewayCommand extends ServerCommand {
     @Override
     protected Map<String, String> flags() {
         return Map.of();
+    }
+
+    @Override
+    protected List<String> ownAddresses(final Configuration configuration) {
+        return node == null
+                ? configuration.get(Settings.GATEWAY_UDP_REQUESTS).stream().toList()
+                : node.entry(configuration, Settings.GATEWAY_MEMBERS, terminal()).stream()
+                        .toList();
     }
 
     @Override

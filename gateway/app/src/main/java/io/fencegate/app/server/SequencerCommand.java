@@ -10,6 +10,7 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
@@ -58,6 +59,14 @@ public final class SequencerCommand extends ServerCommand {
     @Override
     protected Configuration withDefaults(final Configuration configuration, final Path directory) {
         return SequencerSize.withDefault(configuration, directory, ClusterSize.THREE);
+    }
+
+    @Override
+    protected List<String> ownAddresses(final Configuration configuration) {
+        return node == null
+                ? List.of()
+                : node.entry(configuration, Settings.SEQUENCER_MEMBERS, terminal()).stream()
+                        .toList();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.stat.ProcessMetrics;
+import io.fencegate.app.stat.StatusPorts;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -94,10 +95,11 @@ public abstract class ServerCommand implements Callable<Integer> {
             }
             checkHost(configuration);
             final Components components = new Components(shutdown::isRequested);
-            try (ProcessMetrics metrics =
-                            ProcessMetrics.start(configuration, options.directory(terminal), role, components);
-                    components) {
-                serve(shutdown, configuration, components, metrics);
+            try {
+                beforeListening(configuration, components);
+                serve(shutdown, configuration, components);
+            } catch (final Components.StoppedException ended) {
+                terminal.printNotice(role + " was stopped during start-up");
             }
         }
         ServerLog.writeLater(Level.INFO, role + " has stopped");
@@ -131,22 +133,30 @@ public abstract class ServerCommand implements Callable<Integer> {
         return terminal;
     }
 
-    private void serve(
-            final ShutdownSignal shutdown,
-            final Configuration configuration,
-            final Components components,
-            final ProcessMetrics metrics) {
-        try {
+    /** Returns the UDP addresses at which clients reach this process's servers, if the settings determine them. */
+    protected List<String> ownAddresses(final Configuration configuration) {
+        return List.of();
+    }
+
+    /** Makes the checks, and waits for the addresses, that the ports for health and status need. */
+    protected void beforeListening(final Configuration configuration, final Components components) {
+        // Most commands have none.
+    }
+
+    private void serve(final ShutdownSignal shutdown, final Configuration configuration, final Components components) {
+        try (ProcessMetrics metrics =
+                        ProcessMetrics.start(configuration, options.directory(terminal), role, components);
+                StatusPorts status = new StatusPorts(configuration, metrics, ownAddresses(configuration));
+                components) {
             final ServerEndpoints endpoints = launchWithProgress(configuration, components);
             metrics.onStarted(endpoints);
+            status.onStarted(endpoints);
             printReady(endpoints);
             while (!shutdown.await(CHECK_INTERVAL_MS)) {
                 components.runChecks();
                 components.runTasks();
             }
             ServerLog.writeLater(Level.INFO, role + " is stopping");
-        } catch (final Components.StoppedException ended) {
-            terminal.printNotice(role + " was stopped during start-up");
         }
     }
 

@@ -24,6 +24,7 @@ import org.slf4j.event.Level;
 public final class ProcessMetrics implements AutoCloseable {
     private final Components components;
     private final String role;
+    private final boolean isHost;
     private final HealthCheck check;
     private volatile boolean isStarted;
     private MetricsServer server;
@@ -32,6 +33,7 @@ public final class ProcessMetrics implements AutoCloseable {
     private ProcessMetrics(
             final Configuration configuration, final Path directory, final String role, final Components components) {
         this.components = components;
+        isHost = role.equals("server");
         // A driver and a single gateway share one counters file, so the role distinguishes them. `up` has every role.
         final String checked = HealthCheck.ROLES.contains(role) ? role : null;
         this.role = checked == null ? "gateway" : checked;
@@ -59,6 +61,19 @@ public final class ProcessMetrics implements AutoCloseable {
             endpoints.with(Settings.METRICS_LISTEN, address);
         }
         isStarted = true;
+    }
+
+    /** Reads the counters of this process's servers that are running. Any thread. */
+    List<ServerStats> read() {
+        return check.read();
+    }
+
+    /** Returns the state of a server of this process that has no counters now. Any thread. */
+    String stateOfMissing() {
+        if (components.isStopping()) {
+            return "STOPPING";
+        }
+        return isStarted ? "RESTARTING" : "STARTING";
     }
 
     @Override
@@ -107,7 +122,9 @@ public final class ProcessMetrics implements AutoCloseable {
         if (!isStarted) {
             return found.isReady() || !found.isLive() ? "STARTING" : found.state();
         }
-        final boolean mayRestart = found.isMember() || found.role().equals("sequencer") && components.isRestarting();
+        final boolean mayRestart = found.isMember()
+                || isHost && found.role().equals(ProxyStats.ROLE)
+                || found.role().equals("sequencer") && components.isRestarting();
         return !found.isLive() && mayRestart ? "RESTARTING" : found.state();
     }
 }

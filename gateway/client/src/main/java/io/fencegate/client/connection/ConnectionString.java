@@ -43,6 +43,7 @@ public final class ConnectionString {
     private final boolean isLocal;
     private final String sequencer;
     private final Login login;
+    private final boolean isGatewayDiscovered;
     private final Optional<String> gateway;
     private final Optional<String> reply;
     private final Optional<String> label;
@@ -65,7 +66,10 @@ public final class ConnectionString {
         sequencer = isLocal || hosts.isEmpty() && parameters.get("gateway").isPresent() ? null : parseNodes(hosts);
         redacted = at < 0 ? text : SCHEME + login.principal().name() + ":***" + text.substring(at);
 
-        gateway = parameters.get("gateway").map(GatewayAddress::toChannel);
+        isGatewayDiscovered = parameters.get("gateway").equals(Optional.of("auto"));
+        require(!isGatewayDiscovered || sequencer != null, "gateway=auto needs the sequencer's hosts");
+        gateway =
+                parameters.get("gateway").filter(given -> !isGatewayDiscovered).map(GatewayAddress::toChannel);
         reply = parameters.get("reply").map(address -> "aeron:udp?endpoint=" + HostPort.parse("reply", address, 0));
         label = parameters.get("label");
 
@@ -152,10 +156,15 @@ public final class ConnectionString {
 
     /**
      * {@return the Aeron channel for {@code gateway=host[:port][/responsePort]} or {@code gateway=ipc}, or the members'
-     * channels for {@code gateway=a,b,c}}
+     * channels for {@code gateway=a,b,c}; empty for {@code gateway=auto}}
      */
     public Optional<String> gatewayChannel() {
         return gateway;
+    }
+
+    /** {@return whether {@code gateway=auto} asks the sequencer's hosts for the gateways and partitions} */
+    public boolean isGatewayDiscovered() {
+        return isGatewayDiscovered;
     }
 
     /** {@return the Aeron channel for {@code reply=host[:port]}, where the sequencer sends its responses} */

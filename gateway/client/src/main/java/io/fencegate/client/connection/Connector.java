@@ -5,6 +5,7 @@ import io.aeron.exceptions.StorageSpaceException;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.connection.engine.ClientSource;
@@ -34,6 +35,9 @@ final class Connector implements ClientSource {
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** A discovery blocks the connection's thread, so it is repeated rather than long. */
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(2);
 
     private final long clientId = new SecureRandom().nextLong();
     private final ConnectionString url;
@@ -214,6 +218,10 @@ final class Connector implements ClientSource {
         if (needsSequencer && !HostLookup.isAnyKnown(sequencer)) {
             checkHosts(sequencer, null);
         }
+        if (url.isGatewayDiscovered() && gateway == null) {
+            gateway = GatewayDiscovery.channelOf(
+                    sequencer, Duration.ofNanos(Math.min(timeoutNs, DISCOVERY_TIMEOUT.toNanos())));
+        }
         final ClientConfig config = config(Optional.ofNullable(found), sequencer);
         if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
             checkHosts(gateway, null);
@@ -246,7 +254,7 @@ final class Connector implements ClientSource {
                 .orElseGet(this::embeddedDriver);
         gateway = url.gatewayChannel()
                 .or(() -> found.map(LocalEndpoints::gateway))
-                .orElse(null);
+                .orElse(url.isGatewayDiscovered() ? gateway : null);
         ClientConfig config = ClientConfig.of(aeronDirectory)
                 .withClientId(clientId)
                 .withGateway(gateway)
@@ -310,7 +318,7 @@ final class Connector implements ClientSource {
     @Override
     public boolean hasGateway() {
         // A local server that has not been found yet will name its gateway.
-        return gateway != null || url.isLocal() && local == null;
+        return gateway != null || url.isGatewayDiscovered() || url.isLocal() && local == null;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.fencegate.client.connection.address;
 
+import io.aeron.ChannelUri;
+import io.aeron.CommonContext;
 import io.fencegate.client.gateway.GatewayPlace;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -25,6 +27,24 @@ public final class GatewayAddress {
                 .collect(Collectors.joining(";"));
         GatewayPlace.partitions(channel);
         return channel;
+    }
+
+    /** The reverse of {@link #toChannel}. It drops a channel's other parameters. */
+    public static String ofChannel(final String channel) {
+        return GatewayPlace.partitions(channel).stream()
+                .map(partition -> Arrays.stream(partition.split(",(?=\\s*aeron:)"))
+                        .map(GatewayAddress::ofMember)
+                        .collect(Collectors.joining(",")))
+                .collect(Collectors.joining(";"));
+    }
+
+    private static String ofMember(final String channel) {
+        final ChannelUri uri = ChannelUri.parse(channel.strip());
+        if (uri.isIpc()) {
+            return "ipc";
+        }
+        final String control = uri.get(CommonContext.MDC_CONTROL_PARAM_NAME, "");
+        return uri.get(CommonContext.ENDPOINT_PARAM_NAME) + "/" + control.substring(control.lastIndexOf(':') + 1);
     }
 
     private static String ofPartition(final String text) {

@@ -1,0 +1,185 @@
+package io.fencegate.app.stat;
+
+import io.fencegate.app.cli.Version;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.client.connection.address.GatewayAddress;
+import io.fencegate.client.connection.address.GatewayDiscovery;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.storage.line.LineState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.slf4j.event.Level;
+
+/**
+ * Serves the {@link StatusReport} of this process, on the TCP port with the number of each server's UDP port for clients.
+ * It needs no quorum and no login, and has no names of resources, paths or error messages.
+ *
+ * <p>The main thread starts and closes it; reports are made on the ports' threads.
+ */
+public final class StatusPorts implements AutoCloseable {
+    /** A flood of connections makes no more reports than this allows. */
+    private static final long REUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final Pattern NAME = Pattern.compile("(?:partition(\\d+)/?)?(?:node(\\d+))?");
+
+    private static final List<String> COUNTERS = List.of(
+            "nodeRole",
+            "leadershipTerm",
+            "positionCommitted",
+            "positionApplied",
+            "journalPosition",
+            "grantsWithheldMs",
+            "leases",
+            "fences",
+            "fencesMax",
+            "nameBytes",
+            "nameBytesMax",
+            "diskBytes",
+            "diskFreeBytes",
+            "diskFull",
+            "listen");
+
+    private final Configuration configuration;
+    private final ProcessMetrics metrics;
+    private final List<StatusPort> ports = new ArrayList<>();
+    private volatile String sequencer;
+    private volatile String gateway = "";
+    private byte[] report;
+    private long reportedNs;
+
+    /**
+     * Starts to listen, before the servers are launched.
+     *
+     * @param addresses those of the servers; empty if they are known only once those have started
+     */
+    public StatusPorts(final Configuration configuration, final ProcessMetrics metrics, final List<String> addresses) {
+        this.configuration = configuration;
+        this.metrics = metrics;
+        sequencer = String.join(",", configuration.get(Settings.SEQUENCER_MEMBERS));
+        unlessUnusable(() -> gateway = configuredGateways(configuration));
+        for (final String address : addresses) {
+            unlessUnusable(() -> {
+                final HostPort own = HostPort.parse("a server", address, 0);
+                listen(configuration.get(Settings.BIND_ADDRESS).orElse(own.host()), own.port());
+            });
+        }
+    }
+
+    /** Listens for the servers of a process that runs whole clusters, and has chosen their addresses. */
+    public void onStarted(final ServerEndpoints endpoints) {
+        final String nodes = endpoints.values().get(Settings.CLIENT_SEQUENCER_ENDPOINTS.name());
+        final String channel = endpoints.values().get(Settings.CLIENT_GATEWAY_CHANNEL.name());
+        if (ports.isEmpty() && (nodes != null || channel != null)) {
+            unlessUnusable(() -> listenForAll(nodes, channel));
+        }
+    }
+
+    /** Aeron accepts addresses that a connection string cannot express, and a server starts with them too. */
+    private static void unlessUnusable(final Runnable step) {
+        try {
+            step.run();
+        } catch (final IllegalArgumentException unusable) {
+            ServerLog.writeLater(Level.WARN, "fencegate status will lack an address: " + unusable.getMessage());
+        }
+    }
+
+    private void listenForAll(final String nodes, final String channel) {
+        final List<HostPort> own = new ArrayList<>(nodes == null ? List.of() : GatewayDiscovery.nodesOf(nodes));
+        sequencer = own.stream().map(HostPort::toString).collect(Collectors.joining(","));
+        if (channel != null) {
+            gateway = Arrays.stream(GatewayAddress.ofChannel(channel).split(";"))
+                    .map(partition -> partition.equals("ipc") ? singleGateway(configuration, "ipc") : partition)
+                    .collect(Collectors.joining(";"));
+            Arrays.stream(gateway.split("[,;]"))
+                    .filter(address -> !address.equals("ipc"))
+                    .forEach(address -> own.add(HostPort.parse("a gateway", address.split("/")[0], 0)));
+        }
+        own.forEach(address -> listen(address.host(), address.port()));
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(ports);
+    }
+
+    private void listen(final String host, final int port) {
+        // Such a number may have been chosen for the proxy, which starts later.
+        if (!configuration.text(Settings.PROXY_LISTEN).endsWith(":" + port)) {
+            ports.add(new StatusPort(host, port, this::report));
+        }
+    }
+
+    /** Returns all gateways that the settings name, in the syntax of a connection string. */
+    private static String configuredGateways(final Configuration configuration) {
+        final String channel = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
+        if (!channel.isEmpty() && !channel.equals(GatewayAddress.IPC_CHANNEL)) {
+            return GatewayAddress.ofChannel(channel);
+        }
+        if (configuration.get(Settings.GATEWAY_PARTITION).count() > 1) {
+            return "";
+        }
+        return singleGateway(configuration, String.join(",", configuration.get(Settings.GATEWAY_MEMBERS)));
+    }
+
+    private static String singleGateway(final Configuration configuration, final String withoutUdp) {
+        final String responses = configuration.text(Settings.GATEWAY_UDP_RESPONSES);
+        return configuration
+                .get(Settings.GATEWAY_UDP_REQUESTS)
+                .map(requests -> requests + "/" + responses.substring(responses.lastIndexOf(':') + 1))
+                .orElse(withoutUdp);
+    }
+
+    private synchronized byte[] report() {
+        if (report == null || System.nanoTime() - reportedNs > REUSE_NS) {
+            final Map<String, String> process = Map.of(
+                    "version", Version.number(),
+                    "commit", Version.commit().strip(),
+                    "missing", metrics.stateOfMissing(),
+                    "sequencer", sequencer,
+                    "gateway", gateway);
+            final List<Map<String, String>> servers = metrics.read().stream()
+                    .filter(server -> !server.role().equals("driver"))
+                    .map(this::fieldsOf)
+                    .toList();
+            report = new StatusReport(process, servers).format().getBytes(StandardCharsets.US_ASCII);
+            reportedNs = System.nanoTime();
+        }
+        return report;
+    }
+
+    private Map<String, String> fieldsOf(final ServerStats server) {
+        final Map<String, String> fields = new HashMap<>();
+        for (final String counter : COUNTERS) {
+            if (!server.text(counter).equals("-")) {
+                fields.put(counter, server.text(counter));
+            }
+        }
+        fields.put("role", server.role());
+        fields.put("state", ServerHealth.of(server).state());
+        Optional.ofNullable(server.lines(true).get("limits leases")).ifPresent(limit -> fields.put("leasesMax", limit));
+        final Matcher name = NAME.matcher(server.name());
+        if (name.matches()) {
+            fields.put("node", name.group(2) == null ? "0" : name.group(2));
+            if (server.role().equals("gateway")) {
+                final int own = configuration.get(Settings.GATEWAY_PARTITION).index();
+                fields.put("partition", name.group(1) == null ? Integer.toString(own) : name.group(1));
+                fields.put("serving", Boolean.toString(server.text("state").equals(LineState.SERVING.name())));
+            }
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,123 @@
+package io.fencegate.app.status;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What the reports of a deployment's servers say about the whole. It errs towards less. Immutable. */
+final class Assessment {
+    private final List<Server> servers;
+    private final Map<String, List<Server>> clusters;
+    private final List<String> outages = new ArrayList<>();
+    private final List<String> weaknesses = new ArrayList<>();
+
+    /** The state of a deployment. */
+    enum State {
+        /** Every server is ready. */
+        HEALTHY,
+        /** It grants leases and accepts writes, but a server is not ready, or no gateway is known. */
+        DEGRADED,
+        /** The sequencer or a partition does not serve, or is not known to. */
+        UNAVAILABLE
+    }
+
+    Assessment(final List<Server> servers) {
+        this.servers = List.copyOf(servers);
+        clusters = servers.stream()
+                .filter(server -> !server.role().equals(Server.PROXY))
+                .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
+        clusters.forEach(this::assess);
+        if (!hasGateway()) {
+            weaknesses.add("no gateway is known: add gateway=HOSTS to the connection string, or set"
+                    + " client.gateway.channel on the sequencer's nodes");
+        }
+    }
+
+    List<Server> servers() {
+        return servers;
+    }
+
+    State state() {
+        if (!outages.isEmpty()) {
+            return State.UNAVAILABLE;
+        }
+        final boolean areAllReady = servers.stream()
+                .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
+        return areAllReady && hasGateway() ? State.HEALTHY : State.DEGRADED;
+    }
+
+    /** Returns whether every cluster would keep a majority of ready servers, whichever host failed now. */
+    boolean canLoseHost() {
+        return outages.isEmpty() && weaknesses.isEmpty();
+    }
+
+    /** Returns why it does not serve, or cannot lose a host. */
+    List<String> reasons() {
+        final List<String> reasons = new ArrayList<>(outages);
+        reasons.addAll(weaknesses);
+        return reasons;
+    }
+
+    /** Returns whether a server leads its cluster in the latest term that a leader has reported. */
+    boolean isLeader(final Server server) {
+        return leaderOf(server.cluster()).equals(Optional.of(server));
+    }
+
+    /** Returns how far a server is behind the most advanced one of its cluster. */
+    OptionalLong lagOf(final Server server) {
+        final OptionalLong highest = clusters.getOrDefault(server.cluster(), List.of()).stream()
+                .flatMapToLong(member -> member.position().stream())
+                .max();
+        return server.position().stream().map(own -> highest.orElse(own) - own).findFirst();
+    }
+
+    private boolean hasGateway() {
+        return servers.stream().anyMatch(server -> server.role().equals(Server.GATEWAY));
+    }
+
+    private Optional<Server> leaderOf(final String cluster) {
+        return clusters.getOrDefault(cluster, List.of()).stream()
+                .filter(Server::leads)
+                .max(Comparator.comparingLong(Server::term));
+    }
+
+    /** Only a server that is ready in its leader's term helps that leader to a majority. */
+    private boolean counts(final Server server) {
+        return server.isReady()
+                && leaderOf(server.cluster())
+                        .filter(leader -> leader.term() == server.term())
+                        .isPresent();
+    }
+
+    private void assess(final String cluster, final List<Server> members) {
+        final String count = members.stream().filter(Server::isReady).count() + " of " + members.size() + " are ready";
+        if (!hasMajority(members, server -> true)) {
+            outages.add(
+                    cluster + " does not serve: " + count + (leaderOf(cluster).isEmpty() ? ", and none leads" : ""));
+            return;
+        }
+        final long withheldMs =
+                leaderOf(cluster).orElseThrow().number("grantsWithheldMs").orElse(0);
+        if (withheldMs > 0) {
+            outages.add(cluster + " withholds grants after a rebuild: remainingMs=" + withheldMs);
+        }
+        final List<String> needed = members.stream()
+                .map(Server::host)
+                .distinct()
+                .filter(host -> !hasMajority(members, server -> !server.host().equals(host)))
+                .toList();
+        if (!needed.isEmpty()) {
+            weaknesses.add(cluster + " needs " + String.join(" and ", needed) + ": " + count);
+        }
+    }
+
+    private boolean hasMajority(final List<Server> members, final Predicate<Server> remains) {
+        return 2 * members.stream().filter(remains).filter(this::counts).count() > members.size();
+    }
+}

@@ -1,0 +1,138 @@
+package io.fencegate.app.status;
+
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.output.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Prints an assessment: a row or an object for each server, and then the verdict. */
+final class StatusPrinter {
+    private static final List<String> HEADER =
+            List.of("SERVER", "ADDRESS", "STATE", "ROLE", "LAG", "DISK", "TABLE", "VERSION");
+
+    private static final List<String> NUMBERS = List.of(
+            "leadershipTerm",
+            "diskBytes",
+            "diskFreeBytes",
+            "fences",
+            "fencesMax",
+            "nameBytes",
+            "nameBytesMax",
+            "leases",
+            "leasesMax");
+
+    private static final int COMMIT_LENGTH = 8;
+
+    private final Assessment assessment;
+    private final Terminal terminal;
+
+    StatusPrinter(final Assessment assessment, final Terminal terminal) {
+        this.assessment = assessment;
+        this.terminal = terminal;
+    }
+
+    void printJson() {
+        assessment.servers().forEach(server -> terminal.print(json(server).toString()));
+        terminal.print(new JsonObject()
+                .put("role", "deployment")
+                .put("state", assessment.state().name())
+                .put("canLoseHost", assessment.canLoseHost())
+                .put("reasons", assessment.reasons())
+                .toString());
+    }
+
+    void printTable() {
+        final List<List<String>> rows = new ArrayList<>(List.of(HEADER));
+        assessment.servers().forEach(server -> rows.add(row(server)));
+        terminal.print(terminal.screen().out(TextStyle.BOLD, aligned(HEADER, rows)));
+        rows.stream().skip(1).forEach(row -> terminal.print(aligned(row, rows)));
+        terminal.print(assessment.state() + " canLoseHost=" + assessment.canLoseHost());
+        assessment.reasons().forEach(reason -> terminal.print("  " + reason));
+        assessment.servers().stream()
+                .filter(server -> server.fields().containsKey("reason"))
+                .forEach(server -> terminal.print(
+                        "  " + server.address() + ": " + server.fields().get("reason")));
+    }
+
+    private JsonObject json(final Server server) {
+        final JsonObject json = new JsonObject().put("role", server.role());
+        if (server.role().equals(Server.GATEWAY)) {
+            json.put("partition", server.partition());
+        }
+        json.put("node", server.node())
+                .put("address", server.address())
+                .put("state", server.state())
+                .put("leader", assessment.isLeader(server));
+        assessment.lagOf(server).ifPresent(lag -> json.put("lag", lag));
+        NUMBERS.forEach(name -> server.number(name).ifPresent(value -> json.put(name, value)));
+        for (final String name : List.of("version", "commit", "reason")) {
+            if (server.fields().containsKey(name)) {
+                json.put(name, server.fields().get(name));
+            }
+        }
+        return json;
+    }
+
+    private List<String> row(final Server server) {
+        final boolean isGateway = server.role().equals(Server.GATEWAY);
+        final OptionalLong lag = assessment.lagOf(server);
+        final long used = server.number("diskBytes").orElse(0)
+                - server.number("diskFreeBytes").orElse(0);
+        return List.of(
+                server.role() + " " + (isGateway ? server.partition() + "/" : "") + server.node(),
+                server.address(),
+                server.state(),
+                roleOf(server),
+                lag.isPresent() ? Long.toString(lag.getAsLong()) : "-",
+                percent(used, server.number("diskBytes")),
+                isGateway ? tableOf(server) : percent(server.number("leases").orElse(0), server.number("leasesMax")),
+                versionOf(server));
+    }
+
+    private String roleOf(final Server server) {
+        if (assessment.isLeader(server)) {
+            return "leader";
+        }
+        return server.isReady() && !server.role().equals(Server.PROXY) ? "follower" : "-";
+    }
+
+    /** Returns the use of whichever limit is closer. */
+    private static String tableOf(final Server gateway) {
+        final long fences = gateway.number("fences").orElse(0);
+        final long nameBytes = gateway.number("nameBytes").orElse(0);
+        final boolean areNamesCloser =
+                (double) nameBytes * gateway.number("fencesMax").orElse(0)
+                        > (double) fences * gateway.number("nameBytesMax").orElse(0);
+        return areNamesCloser
+                ? percent(nameBytes, gateway.number("nameBytesMax"))
+                : percent(fences, gateway.number("fencesMax"));
+    }
+
+    private static String percent(final long used, final OptionalLong limit) {
+        return limit.orElse(0) > 0 ? (long) (100.0 * used / limit.getAsLong()) + "%" : "-";
+    }
+
+    private static String versionOf(final Server server) {
+        final String commit = server.fields().getOrDefault("commit", "");
+        return (server.fields().getOrDefault("version", "-") + " "
+                        + commit.substring(0, Math.min(COMMIT_LENGTH, commit.length())))
+                .strip();
+    }
+
+    private static String aligned(final List<String> row, final List<List<String>> rows) {
+        return IntStream.range(0, row.size())
+                .mapToObj(column -> {
+                    final int width = rows.stream()
+                            .mapToInt(cells -> cells.get(column).length())
+                            .max()
+                            .orElse(0);
+                    return row.get(column) + " ".repeat(width - row.get(column).length());
+                })
+                .collect(Collectors.joining("  "))
+                .stripTrailing();
+    }
+}

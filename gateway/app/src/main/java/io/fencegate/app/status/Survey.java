@@ -1,0 +1,172 @@
+package io.fencegate.app.status;
+
+import io.fencegate.client.connection.address.GatewayDiscovery;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Asks the servers of a deployment for their reports, all at once as far as they are known. One thread. */
+final class Survey {
+    private final Map<HostPort, CompletableFuture<StatusReport>> queries = new LinkedHashMap<>();
+    private final Duration timeout;
+
+    Survey(final Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /**
+     * Returns every server, whether or not it responds.
+     *
+     * @param given some or all sequencer nodes, in order; none with external tokens
+     * @param gateways in the syntax of a connection string; empty to take those that the nodes name
+     */
+    List<Server> run(final List<HostPort> given, final String gateways) {
+        given.forEach(this::ask);
+        addressesOf(gateways).forEach(this::ask);
+        // Reports are compared with each other, so all are asked for before a silent server is waited for.
+        final Optional<HostPort> first = firstToRespond(given);
+        final List<HostPort> nodes = first.flatMap(this::reportOf)
+                .filter(report -> !report.sequencer().isEmpty())
+                .map(report -> GatewayDiscovery.nodesOf(report.sequencer()))
+                .filter(named -> named.size() > given.size())
+                .orElse(given);
+        nodes.forEach(this::ask);
+        first.map(this::gatewaysOf).ifPresent(named -> addressesOf(named).forEach(this::ask));
+        final String all = gateways.isEmpty() || gateways.contains("ipc") ? mostPartitions(nodes, gateways) : gateways;
+        addressesOf(all).forEach(this::ask);
+
+        final List<Server> servers = new ArrayList<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            servers.add(server(Server.SEQUENCER, 0, node, nodes.get(node)));
+        }
+        final String[] partitions = all.isEmpty() ? new String[0] : all.split(";");
+        for (int partition = 0; partition < partitions.length; partition++) {
+            final List<HostPort> members = addressesOf(partitions[partition]);
+            if (members.isEmpty() && !nodes.isEmpty()) {
+                // It serves only over IPC, in the process of the sequencer.
+                final Server local = server(Server.GATEWAY, partition, 0, nodes.get(0));
+                servers.add(new Server(Server.GATEWAY, partition, 0, "ipc", local.host(), local.fields()));
+            }
+            for (int node = 0; node < members.size(); node++) {
+                servers.add(server(Server.GATEWAY, partition, node, members.get(node)));
+            }
+        }
+        servers.addAll(proxiesBeside(nodes));
+        return servers;
+    }
+
+    private CompletableFuture<StatusReport> ask(final HostPort address) {
+        return queries.computeIfAbsent(address, server -> StatusQuery.start(server, timeout));
+    }
+
+    private Optional<StatusReport> reportOf(final HostPort address) {
+        return Optional.ofNullable(ask(address).exceptionally(failure -> null).join());
+    }
+
+    private Optional<HostPort> firstToRespond(final List<HostPort> nodes) {
+        final CompletableFuture<HostPort> first = new CompletableFuture<>();
+        CompletableFuture.allOf(nodes.stream()
+                        .map(node -> ask(node).thenRun(() -> first.complete(node)))
+                        .toArray(CompletableFuture<?>[]::new))
+                .whenComplete((all, failure) -> first.complete(null));
+        return Optional.ofNullable(first.join());
+    }
+
+    private String gatewaysOf(final HostPort node) {
+        return reportOf(node)
+                .map(report -> GatewayDiscovery.gatewaysOf(report, node))
+                .orElse("");
+    }
+
+    /** A split adds partitions, so while the nodes are being reconfigured the longest list is the current one. */
+    private String mostPartitions(final List<HostPort> nodes, final String otherwise) {
+        return nodes.stream()
+                .map(this::gatewaysOf)
+                .filter(named -> !named.isEmpty())
+                .max(Comparator.comparingInt(named -> named.split(";").length))
+                .orElse(otherwise);
+    }
+
+    private Server server(final String role, final int partition, final int node, final HostPort address) {
+        final Map<String, String> fields = new HashMap<>();
+        try {
+            final StatusReport report = ask(address).join();
+            final List<Map<String, String>> ofRole = report.servers().stream()
+                    .filter(server -> role.equals(server.get("role")))
+                    .toList();
+            fields.putAll(report.process());
+            // Clients find a gateway's leader in any order of its members, but need the sequencer's nodes in theirs.
+            ofRole.stream()
+                    .filter(server -> Integer.toString(partition).equals(server.getOrDefault("partition", "0")))
+                    .filter(server -> Integer.toString(node).equals(server.get("node"))
+                            || ofRole.size() == 1 && role.equals(Server.GATEWAY))
+                    .findFirst()
+                    .ifPresentOrElse(fields::putAll, () -> describeMissing(ofRole.size() == 1, report, fields));
+        } catch (final CompletionException failed) {
+            fields.put("state", Server.UNREACHABLE);
+            fields.put("reason", StatusQuery.reasonOf(failed));
+        }
+        return new Server(role, partition, node, address.toString(), hostOf(address), fields);
+    }
+
+    private static void describeMissing(
+            final boolean isAnother, final StatusReport report, final Map<String, String> fields) {
+        fields.put("state", isAnother ? "MISPLACED" : report.process().getOrDefault("missing", "STARTING"));
+        if (isAnother) {
+            fields.put("reason", "it is another node or partition; list the servers in their order");
+        }
+    }
+
+    /** The nodes of one process all report its proxy. */
+    private List<Server> proxiesBeside(final List<HostPort> nodes) {
+        final Map<String, Server> proxies = new LinkedHashMap<>();
+        for (final HostPort node : nodes) {
+            reportOf(node)
+                    .ifPresent(report -> report.servers().stream()
+                            .filter(server -> Server.PROXY.equals(server.get("role")))
+                            .forEach(proxy -> {
+                                final Map<String, String> fields = new HashMap<>(report.process());
+                                fields.putAll(proxy);
+                                final String address = node.host()
+                                        + proxy.getOrDefault("listen", "").replaceFirst(".*:", ":");
+                                proxies.putIfAbsent(
+                                        address,
+                                        new Server(Server.PROXY, 0, proxies.size(), address, hostOf(node), fields));
+                            }));
+        }
+        return List.copyOf(proxies.values());
+    }
+
+    private static List<HostPort> addressesOf(final String gateways) {
+        final List<HostPort> addresses = new ArrayList<>();
+        for (final String address : gateways.split("[,;]")) {
+            if (!address.isEmpty() && !address.equals("ipc")) {
+                addresses.add(HostPort.parse("a gateway", address.split("/")[0], 0));
+            }
+        }
+        return addresses;
+    }
+
+    /** The query has just looked the name up, unless that hangs. */
+    private String hostOf(final HostPort address) {
+        try {
+            return reportOf(address).isPresent()
+                    ? InetAddress.getByName(address.host()).getHostAddress()
+                    : address.host();
+        } catch (final UnknownHostException unresolved) {
+            return address.host();
+        }
+    }
+}

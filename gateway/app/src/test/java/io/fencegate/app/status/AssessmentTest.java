@@ -1,0 +1,90 @@
+package io.fencegate.app.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A cluster is written with a letter for each server: Leader, Follower, follower of an Older term, leader with a full
+ * Disk, Joining or Unreachable.
+ */
+class AssessmentTest {
+    @ParameterizedTest
+    @CsvSource({
+        "LFF,   FLF,   abc,   HEALTHY,     true",
+        "LFF,   FLF,   aab,   HEALTHY,     false",
+        "L,     L,     a,     HEALTHY,     false",
+        "LFU,   FLU,   abc,   DEGRADED,    false",
+        "LFF,   FLJ,   abc,   DEGRADED,    false",
+        "LFF,   FLO,   abc,   DEGRADED,    false",
+        "LFFFU, FLFUF, abcde, DEGRADED,    true",
+        "LFFFU, FLUUF, abcde, DEGRADED,    false",
+        "LUU,   FLF,   abc,   UNAVAILABLE, false",
+        "LFF,   FFU,   abc,   UNAVAILABLE, false",
+        "LFF,   LOO,   abc,   UNAVAILABLE, false",
+        "L,     D,     a,     UNAVAILABLE, false"
+    })
+    void aHostMayFailOnlyIfEveryClusterKeepsAMajority(
+            final String sequencer,
+            final String gateway,
+            final String hosts,
+            final Assessment.State state,
+            final boolean canLoseHost) {
+        final List<Server> servers = cluster(Server.SEQUENCER, 0, sequencer, hosts);
+        servers.addAll(cluster(Server.GATEWAY, 0, gateway, hosts));
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(state, assessment.state());
+        assertEquals(canLoseHost, assessment.canLoseHost());
+        assertEquals(canLoseHost, assessment.reasons().isEmpty());
+    }
+
+    @Test
+    void everyPartitionCounts() {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.addAll(cluster(Server.GATEWAY, 1, "LFU", "def"));
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(List.of("the gateway of partition 1 needs d and e: 2 of 3 are ready"), assessment.reasons());
+        assertEquals(
+                List.of(OptionalLong.of(0), OptionalLong.of(1), OptionalLong.empty()),
+                servers.subList(3, 6).stream().map(assessment::lagOf).toList());
+    }
+
+    @Test
+    void unknownGatewaysAreNotTakenForHealthyOnes() {
+        final Assessment assessment = new Assessment(cluster(Server.SEQUENCER, 0, "LFF", "abc"));
+
+        assertEquals(Assessment.State.DEGRADED, assessment.state());
+        assertEquals(false, assessment.canLoseHost());
+    }
+
+    private static List<Server> cluster(
+            final String role, final int partition, final String letters, final String hosts) {
+        final List<Server> servers = new ArrayList<>();
+        for (int node = 0; node < letters.length(); node++) {
+            final char letter = letters.charAt(node);
+            final Map<String, String> fields = new HashMap<>();
+            if (letter != 'U') {
+                final boolean leads = letter == 'L' || letter == 'D';
+                fields.putAll(Map.of(
+                        "state", letter == 'J' ? "JOINING" : "READY",
+                        "nodeRole", leads ? "LEADER" : "FOLLOWER",
+                        "serving", Boolean.toString(leads),
+                        "leadershipTerm", letter == 'O' ? "4" : "5",
+                        "diskFull", letter == 'D' ? "1" : "0",
+                        "journalPosition", Integer.toString(100 - node)));
+            }
+            final String host = hosts.substring(node, node + 1);
+            servers.add(new Server(role, partition, node, host + ":" + node, host, fields));
+        }
+        return servers;
+    }
+}

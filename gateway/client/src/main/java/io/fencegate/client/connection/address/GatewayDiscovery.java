@@ -1,0 +1,70 @@
+package io.fencegate.client.connection.address;
+
+import io.fencegate.client.error.NotReachableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+
+/** Finds the gateways for {@code gateway=auto}, in the first status report of a sequencer node that names them. */
+public final class GatewayDiscovery {
+    private GatewayDiscovery() {}
+
+    /**
+     * Asks all nodes at once.
+     *
+     * @param sequencer the nodes, as {@code 0=host:port,1=host:port}
+     * @return the Aeron channel of all partitions
+     * @throws NotReachableException if no node names gateways that are reached over UDP, within the timeout
+     */
+    public static String channelOf(final String sequencer, final Duration timeout) {
+        final CompletableFuture<String> first = new CompletableFuture<>();
+        final List<CompletableFuture<String>> problems = new ArrayList<>();
+        for (final HostPort node : nodesOf(sequencer)) {
+            problems.add(StatusQuery.start(node, timeout)
+                    .thenAccept(report -> first.complete(channelOf(report, node)))
+                    .handle((found, failure) -> failure == null ? "" : node + ": " + StatusQuery.reasonOf(failure)));
+        }
+        CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new)).thenRun(() -> first.complete(null));
+        final String channel = first.join();
+        if (channel == null) {
+            throw new NotReachableException(
+                    "Cannot discover the gateways: unreachable=sequencer ("
+                            + problems.stream().map(CompletableFuture::join).collect(Collectors.joining("; "))
+                            + "). Check that the nodes run this release and that their TCP ports are open, or list the"
+                            + " gateways in the connection string.",
+                    null);
+        }
+        return channel;
+    }
+
+    /** Returns the nodes of a list {@code 0=host:port,1=host:port}, in which the numbers may be missing. */
+    public static List<HostPort> nodesOf(final String sequencer) {
+        return Arrays.stream(sequencer.split(","))
+                .map(node -> HostPort.parse(
+                        "a sequencer node",
+                        node.substring(node.indexOf('=') + 1).strip(),
+                        1))
+                .toList();
+    }
+
+    /** Returns the gateways of a report. One that listens on all addresses is on the host that has sent it. */
+    public static String gatewaysOf(final StatusReport report, final HostPort sender) {
+        return report.gateway()
+                .replaceAll("(?<=^|[,;])(0\\.0\\.0\\.0|\\[::0?])(?=:)", Matcher.quoteReplacement(sender.host()));
+    }
+
+    private static String channelOf(final StatusReport report, final HostPort sender) {
+        final String gateways = gatewaysOf(report, sender);
+        if (gateways.isEmpty()) {
+            throw new IllegalArgumentException("it knows no gateway; set client.gateway.channel there");
+        }
+        if (List.of(gateways.split(";")).contains("ipc")) {
+            throw new IllegalArgumentException("its gateway serves only that host; set gateway.udp.requests there");
+        }
+        return GatewayAddress.toChannel(gateways);
+    }
+}
