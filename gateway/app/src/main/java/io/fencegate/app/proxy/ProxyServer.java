@@ -1,6 +1,7 @@
 package io.fencegate.app.proxy;
 
 import io.fencegate.assembly.config.ClientSettings;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
@@ -32,6 +33,7 @@ import org.slf4j.event.Level;
 
 /**
  * Runs a proxy: launches it, publishes its counters, and launches it again on the same port when its servers have moved.
+ * Beside the servers of {@code fencegate server} it does so after a failure too, which otherwise halts the process.
  *
  * <p>Runs on the main thread.
  */
@@ -45,6 +47,9 @@ public final class ProxyServer {
 
     private final Configuration configuration;
     private final Login login;
+    private final boolean isRestarted;
+    private final ProxyThreads threads = new ProxyThreads(this::onFailure);
+    private volatile Throwable failure;
     private ProxyConfig config;
     private ProxyCountersFile counters;
 
@@ -55,11 +60,22 @@ public final class ProxyServer {
     private String readiness = STARTING;
     private String lastWarning;
 
-    private ProxyServer(final Configuration configuration) {
+    private ProxyServer(final Configuration configuration, final boolean isRestarted) {
+        this.isRestarted = isRestarted;
         ProxySettings.requireSequencerTokens(configuration);
         this.configuration = configuration;
         config = ProxySettings.read(configuration, ProxySettings.port(configuration));
-        login = ClientSettings.login(configuration);
+        // The operator's login is for check-ins, and is not passed on to the proxy's anonymous clients.
+        final boolean isOperators = configuration
+                .get(Settings.CLIENT_CREDENTIALS_FILE)
+                .flatMap(ClusterSecret::read)
+                .isPresent();
+        login = isRestarted || isOperators || isDerived(configuration)
+                ? Login.NONE
+                : ClientSettings.login(configuration);
+        if (isRestarted) {
+            return;
+        }
         try {
             config.checkTlsFiles();
         } catch (final IllegalArgumentException unusable) {
@@ -75,8 +91,23 @@ public final class ProxyServer {
      */
     public static Optional<ProxyServer> of(final Configuration configuration) {
         return configuration.get(Settings.PROXY_LISTEN).isPresent()
-                ? Optional.of(new ProxyServer(configuration))
+                ? Optional.of(new ProxyServer(configuration, false))
                 : Optional.empty();
+    }
+
+    /**
+     * Like {@link #of}, for a proxy whose faults must not stop the servers in its process. It leaves them file
+     * descriptors, and is launched again until its TLS files and its port can be used.
+     */
+    public static Optional<ProxyServer> besideServers(final Configuration configuration) {
+        return configuration.get(Settings.PROXY_LISTEN).isPresent()
+                ? Optional.of(new ProxyServer(ProxySettings.withinFileLimit(configuration), true))
+                : Optional.empty();
+    }
+
+    /** A proxy's host may lack the secret file that a shared configuration names. */
+    private static boolean isDerived(final Configuration configuration) {
+        return configuration.origin(Settings.CLIENT_CREDENTIALS_FILE).equals(Settings.CLUSTER_SECRET_FILE.name());
     }
 
     /**
@@ -88,9 +119,13 @@ public final class ProxyServer {
     public String launch(final ProxyTarget target, final Path directory, final Components components) {
         counters = ProxyCountersFile.create(configuration, directory, components);
         components.<AutoCloseable>add(this::stop);
-        start(awaitAddresses(target, directory, components));
+        if (isRestarted) {
+            follow(target);
+        } else {
+            start(awaitAddresses(target, directory, components));
+        }
         final long startNs = System.nanoTime();
-        while (proxy.unreachableServer() != null && System.nanoTime() - startNs < CONNECT_WAIT_NS) {
+        while (proxy != null && proxy.unreachableServer() != null && System.nanoTime() - startNs < CONNECT_WAIT_NS) {
             LockSupport.parkNanos(POLL_NS);
         }
         publish();
@@ -123,10 +158,7 @@ public final class ProxyServer {
             ProxySettings.requireSequencerTokens(settings);
             final ClientConfig client = ClientSettings.of(settings, settings.text(Settings.CLIENT_AERON_DIRECTORY))
                     .withLogin(login);
-            proxy = Proxy.launch(
-                    config,
-                    ClientBackend.connect(client),
-                    failure -> ProcessHalt.halt(ExitCode.IMPOSSIBLE, "role=proxy", failure));
+            proxy = threads.launch(() -> Proxy.launch(config, ClientBackend.connect(client), this::onFailure));
         } catch (final IllegalArgumentException | UncheckedIOException unusable) {
             throw new ConfigurationException(unusable.getMessage());
         }
@@ -147,6 +179,11 @@ public final class ProxyServer {
     /** A restarted {@code up} has new ports. A failed launch is repeated, because the cause may be temporary. */
     private void follow(final ProxyTarget target) {
         try {
+            if (failure != null) {
+                ServerLog.writeLater(
+                        Level.ERROR, "the proxy has failed, and starts again: " + FailureText.describe(failure));
+                stopAfterFailure();
+            }
             final Map<Setting<?>, String> addresses = target.current();
             if (!addresses.isEmpty() && (proxy == null || !addresses.equals(servers))) {
                 if (proxy != null) {
@@ -156,8 +193,28 @@ public final class ProxyServer {
                 start(addresses);
             }
         } catch (final ConfigurationException unusable) {
-            warn("the proxy cannot follow its servers: " + unusable.getMessage());
+            warn((isRestarted ? "the proxy cannot start, and keeps trying: " : "the proxy cannot follow its servers: ")
+                    + unusable.getMessage());
+        } catch (final RuntimeException unexpected) {
+            if (!isRestarted || unexpected instanceof Components.StoppedException) {
+                throw unexpected;
+            }
+            failure = unexpected;
         }
+    }
+
+    /** Any thread. */
+    private void onFailure(final Throwable cause) {
+        if (isRestarted) {
+            failure = cause;
+        } else {
+            ProcessHalt.halt(ExitCode.IMPOSSIBLE, "role=proxy", cause);
+        }
+    }
+
+    private void stopAfterFailure() {
+        CloseHelper.quietClose(this::stop);
+        failure = null;
     }
 
     private void stop() {

@@ -3,13 +3,41 @@ package io.fencegate.app.proxy;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.proxy.ProxyConfig;
+import io.fencegate.tuning.LinuxHost;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.event.Level;
 
 /** Reads and validates the {@code proxy.*} settings. Thread-safe. */
 public final class ProxySettings {
+    /** File descriptors that a proxy leaves to the servers in its process. */
+    private static final long FILES_OF_SERVERS = 2048;
+
+    private static final Pattern FILE_LIMIT = Pattern.compile("Max open files\\s+(\\d{1,18})");
+
     private ProxySettings() {}
+
+    /** Lowers {@code proxy.connections}, with a warning, if that many would leave the servers too few file descriptors. */
+    static Configuration withinFileLimit(final Configuration configuration) {
+        final Matcher found =
+                FILE_LIMIT.matcher(new LinuxHost().text("/proc/self/limits").orElse(""));
+        final long limit = found.find() ? Long.parseLong(found.group(1)) : Long.MAX_VALUE;
+        final long connections = Math.max(limit / 2, limit - FILES_OF_SERVERS);
+        if (connections >= configuration.get(Settings.PROXY_CONNECTIONS)) {
+            return configuration;
+        }
+        ServerLog.writeLater(
+                Level.WARN,
+                "the limit of open files lowers proxy.connections: limit=" + limit + " connections=" + connections
+                        + "; raise it with ulimit -n or LimitNOFILE=");
+        return configuration.with(
+                Map.of(Settings.PROXY_CONNECTIONS, Long.toString(connections)), "the limit of open files");
+    }
 
     /**
      * Checks that the servers of {@code up} can serve its proxy, if it has one.

@@ -41,9 +41,34 @@ public final class ProxyTarget {
         return new ProxyTarget(() -> values);
     }
 
+    /** Returns servers that share no media driver with their clients, and launches one for the proxy. */
+    public static ProxyTarget withOwnDriver(
+            final ServerEndpoints endpoints, final Configuration configuration, final Components components) {
+        final Map<String, String> values = Map.copyOf(endpoints.values());
+        return withOwnDriver(() -> values, configuration, components);
+    }
+
+    private static ProxyTarget withOwnDriver(
+            final Supplier<Map<String, String>> servers,
+            final Configuration configuration,
+            final Components components) {
+        final Map<String, String> own = new HashMap<>();
+        return new ProxyTarget(() -> {
+            final Map<String, String> values = new HashMap<>(servers.get());
+            if (!values.isEmpty()) {
+                values.computeIfAbsent(
+                        Settings.CLIENT_AERON_DIRECTORY.name(),
+                        name -> own.computeIfAbsent(
+                                name,
+                                same -> launchDriver(configuration, components).toString()));
+            }
+            return values;
+        });
+    }
+
     /**
      * Returns the servers of the {@code client.*} settings, with an embedded media driver if they need one. Without such
-     * settings, it returns those of the data directory's {@code up}, whenever that runs.
+     * settings, it returns those of the data directory's {@code up} or {@code server}, whenever that runs.
      *
      * @throws ConfigurationException if the settings name only one of the two servers
      */
@@ -53,7 +78,8 @@ public final class ProxyTarget {
                 !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
         final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
         if (!hasSequencer && gateway.isEmpty()) {
-            return new ProxyTarget(() -> readEndpoints(DataDirectory.endpointsFile(directory)));
+            return withOwnDriver(
+                    () -> readEndpoints(DataDirectory.endpointsFile(directory)), configuration, components);
         }
         if (!hasSequencer || gateway.isEmpty()) {
             throw new ConfigurationException("the proxy needs a sequencer and a gateway: set both"
