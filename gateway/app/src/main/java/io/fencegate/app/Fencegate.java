@@ -8,6 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
  * The main class of the command line. {@link Subcommand} lists the commands.
@@ -55,6 +56,8 @@ public final class Fencegate extends RootCommand {
                 subcommand.addTo(commandLine, terminal);
             }
             commandLine.addSubcommand("completion", completion());
+            commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+            commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new GroupedCommands());
         }
         return commandLine
                 .setCaseInsensitiveEnumValuesAllowed(true)

@@ -34,18 +34,22 @@ import io.fencegate.app.request.RevokeCommand;
 import io.fencegate.app.request.TrimCommand;
 import io.fencegate.app.request.WatchCommand;
 import io.fencegate.app.request.WriteCommand;
+import io.fencegate.app.server.CreateCommand;
 import io.fencegate.app.server.CredentialsCommand;
 import io.fencegate.app.server.DoctorCommand;
 import io.fencegate.app.server.DriverCommand;
 import io.fencegate.app.server.GatewayCommand;
+import io.fencegate.app.server.HostCommand;
 import io.fencegate.app.server.InitCommand;
 import io.fencegate.app.server.KeygenCommand;
 import io.fencegate.app.server.ProxyCommand;
+import io.fencegate.app.server.SecretCommand;
 import io.fencegate.app.server.SequencerCommand;
 import io.fencegate.app.server.UpCommand;
 import io.fencegate.app.stat.HealthCommand;
 import io.fencegate.app.stat.StatCommand;
 import io.fencegate.app.stat.StatusCommand;
+import io.fencegate.app.status.DeploymentStatusCommand;
 import io.fencegate.app.timeline.TimelineCommand;
 import io.fencegate.assembly.output.Terminal;
 import java.util.Locale;
@@ -58,41 +62,75 @@ import picocli.CommandLine;
  * <p>Immutable.
  */
 enum Subcommand {
-    DEMO,
-    UP,
-    DRIVER,
-    SEQUENCER,
-    INIT,
-    GATEWAY,
-    PROXY,
-    ACQUIRE,
-    RENEW,
-    RELEASE,
-    REVOKE,
-    RAISE_FLOOR,
-    LOCK,
-    WRITE,
-    READ,
-    LIST,
-    DELETE,
-    TRIM,
-    FILE,
-    LEASES,
-    WATCH,
-    STAT,
-    HEALTH,
-    AUDIT,
-    TIMELINE,
-    BACKUP,
-    RESTORE,
-    JOURNAL,
-    KEYGEN,
-    CREDENTIALS,
-    DOCTOR,
-    PLAN,
-    JITTER;
+    DEMO(Group.START),
+    UP(Group.START),
+    SERVER(Group.START),
+    STATUS(Group.START),
+    LOCK(Group.DATA),
+    WRITE(Group.DATA),
+    READ(Group.DATA),
+    LIST(Group.DATA),
+    DELETE(Group.DATA),
+    TRIM(Group.DATA),
+    FILE(Group.DATA),
+    ACQUIRE(Group.LEASES),
+    RENEW(Group.LEASES),
+    RELEASE(Group.LEASES),
+    REVOKE(Group.LEASES),
+    LEASES(Group.LEASES),
+    WATCH(Group.LEASES),
+    HEALTH(Group.INSPECT),
+    STAT(Group.INSPECT),
+    AUDIT(Group.INSPECT),
+    TIMELINE(Group.INSPECT),
+    BACKUP(Group.RECOVER),
+    RESTORE(Group.RECOVER),
+    JOURNAL(Group.RECOVER),
+    RAISE_FLOOR(Group.RECOVER),
+    SEQUENCER(Group.ROLES),
+    INIT(Group.ROLES),
+    GATEWAY(Group.ROLES),
+    DRIVER(Group.ROLES),
+    PROXY(Group.ROLES),
+    DOCTOR(Group.SET_UP),
+    KEYGEN(Group.SET_UP),
+    CREDENTIALS(Group.SET_UP),
+    PLAN(Group.SET_UP),
+    JITTER(Group.SET_UP);
 
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private final Group group;
+
+    /** The tasks by which the help lists the commands. */
+    enum Group {
+        START("Start and check"),
+        DATA("Lock, write and read"),
+        LEASES("Handle leases step by step"),
+        INSPECT("Monitor and investigate"),
+        RECOVER("Back up and recover"),
+        ROLES("Run or administer one role"),
+        SET_UP("Set up a host");
+
+        private final String heading;
+
+        Group(final String heading) {
+            this.heading = heading;
+        }
+
+        String heading() {
+            return heading;
+        }
+    }
+
+    Subcommand(final Group group) {
+        this.group = group;
+    }
+
+    /** Returns the group of a command's word. The completion script counts as set-up. */
+    static Group groupOf(final String word) {
+        final Subcommand subcommand = named(word);
+        return subcommand == null ? Group.SET_UP : subcommand.group;
+    }
 
     /** Returns the command that a user invokes with this word, or null. */
     static Subcommand named(final String word) {
@@ -113,6 +151,11 @@ enum Subcommand {
         return switch (this) {
             case DEMO -> new DemoCommand(terminal);
             case UP -> new UpCommand(terminal);
+            case SERVER ->
+                new CommandLine(new HostCommand(terminal))
+                        .addSubcommand(new SecretCommand(terminal))
+                        .addSubcommand(new CreateCommand(terminal));
+            case STATUS -> new DeploymentStatusCommand(terminal);
             case DRIVER -> new DriverCommand(terminal);
             case SEQUENCER ->
                 new CommandLine(new SequencerCommand(terminal))

@@ -26,6 +26,8 @@ class HelpTest {
         return Stream.concat(
                 listed,
                 Stream.of(
+                        List.of("server", "secret"),
+                        List.of("server", "create"),
                         List.of("sequencer", "status"),
                         List.of("sequencer", "keys"),
                         List.of("sequencer", "access"),
@@ -59,20 +61,32 @@ class HelpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--help", "sequencer --help", "journal --help"})
+    @ValueSource(strings = {"--help", "server --help", "sequencer --help", "journal --help"})
     void anOverviewHasOneLinePerCommandAt80Columns(final String args) {
         final String help = InProcess.run(args.split(" ")).out();
 
         final List<String> entries = help.lines()
-                .dropWhile(line -> !line.equals("Commands:"))
-                .skip(1)
-                .takeWhile(line -> !line.isBlank())
+                .dropWhile(line -> !line.equals("Commands:") && !line.equals("Start and check:"))
+                .takeWhile(line -> !line.matches("(Example|Run '|Exit codes).*"))
+                .filter(line -> !line.isBlank() && !line.matches("[A-Z].*:"))
                 .toList();
         assertFalse(entries.isEmpty(), help);
         for (final String entry : entries) {
             assertTrue(entry.matches(" {2}[a-z-]+ {2,}[A-Z].*\\."), "not a name and a whole sentence: " + entry);
             assertTrue(entry.length() <= 80, entry);
         }
+    }
+
+    @Test
+    void theCommandsAreGroupedByTaskWithTheEverydayOnesFirst() {
+        final String help = InProcess.run("--help").out();
+
+        assertEquals(
+                Stream.of(Subcommand.Group.values())
+                        .map(group -> group.heading() + ":")
+                        .toList(),
+                help.lines().filter(line -> line.matches("[A-Z][a-z, ]*:")).toList());
+        assertTrue(help.matches("(?s).*Start and check:\n  demo .*\n  up .*Lock, write and read:\n  lock .*"), help);
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
 final class HostedSequencer implements HostedService, NodeSupervisor.Run, ConfirmedService.Host {
@@ -38,6 +39,7 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
     private final SequencerCounters counters;
     private final int featureLevel;
     private final StaleLeaderFilter staleLeaders;
+    private Supplier<String> bootstrapObstacle = () -> "";
     private volatile ClusterNode node;
     private volatile int featureLevelReported = FeatureLevel.INITIAL;
 
@@ -74,6 +76,17 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
         service.waiters(new WaiterWakeUps(config.aeronDirectory().toString()));
         return new HostedSequencer(config, service, counters, featureLevel);
+    }
+
+    /** Sets {@link #bootstrapObstacle()}, before the launch. */
+    HostedSequencer withBootstrapObstacle(final Supplier<String> obstacle) {
+        bootstrapObstacle = obstacle;
+        return this;
+    }
+
+    @Override
+    public String bootstrapObstacle() {
+        return bootstrapObstacle.get();
     }
 
     SequencerCounters counters() {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -75,12 +76,32 @@ public final class SequencerNode implements AutoCloseable {
      */
     public static SequencerNode launch(
             final SequencerConfig config, final String bindHost, final SelfRepair repair, final StopListener listener) {
+        return launch(config, bindHost, repair, () -> "", listener);
+    }
+
+    /**
+     * Internal: like {@link #launch(SequencerConfig, String, SelfRepair, StopListener)}, for a node that may keep a new
+     * cluster from forming. It still copies the log of an existing one.
+     *
+     * @param config the node's configuration
+     * @param bindHost the local address on which it binds its ports
+     * @param repair the log budget
+     * @param bootstrapObstacle returns why no new cluster may form now, or an empty string; any thread calls it
+     * @param listener notified of a failure that the node cannot repair
+     * @return the running node; the caller must close it
+     */
+    public static SequencerNode launch(
+            final SequencerConfig config,
+            final String bindHost,
+            final SelfRepair repair,
+            final Supplier<String> bootstrapObstacle,
+            final StopListener listener) {
         final NodeConfig node = config.toNodeConfig(UnaryOperator.identity(), repair.logBudget())
                 .boundTo(bindHost);
         return launchAll(
                         List.of(config),
                         List.of(node),
-                        own -> HostedSequencer.leaseTable(own, listener),
+                        own -> HostedSequencer.leaseTable(own, listener).withBootstrapObstacle(bootstrapObstacle),
                         repair,
                         listener)
                 .get(0);

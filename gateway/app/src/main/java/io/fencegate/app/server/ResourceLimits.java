@@ -47,7 +47,7 @@ final class ResourceLimits {
     static List<String> check(
             final Configuration configuration, final String role, final ControlGroup group, final long heapLength) {
         final List<String> warnings = new ArrayList<>();
-        final boolean isUp = role.equals("up");
+        final boolean isUp = role.equals("up") || role.equals("server");
         final boolean hasGateway = isUp || role.equals("gateway");
         final long tableLength = hasGateway
                 ? FENCE_LENGTH * configuration.get(Settings.FENCES_CAPACITY).orElse(0)

@@ -64,6 +64,7 @@ class DistributionIT {
                 "schemas/fencegate-snapshot.xml",
                 "systemd/fencegate-proxy.service",
                 "systemd/fencegate-gateway-member@.service",
+                "systemd/fencegate-server.service",
                 "systemd/fencegate-sequencer@.service")) {
             assertTrue(Files.isRegularFile(home.resolve(file)), file);
         }

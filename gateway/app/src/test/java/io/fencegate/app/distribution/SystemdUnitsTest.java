@@ -80,7 +80,7 @@ class SystemdUnitsTest {
     private static List<Path> units() throws IOException {
         try (Stream<Path> files = Files.list(UNITS)) {
             final List<Path> units = files.sorted().toList();
-            assertEquals(5, units.size(), units.toString());
+            assertEquals(6, units.size(), units.toString());
             return units;
         }
     }

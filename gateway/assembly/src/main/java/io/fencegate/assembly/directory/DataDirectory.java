@@ -23,6 +23,8 @@ import java.nio.file.StandardOpenOption;
  * when the process ends for any reason.
  * <pre>
  *   DIR/up.lock                locked while `up` runs
+ *   DIR/server.lock            locked while `server` runs
+ *   DIR/create.requested       from `server create` until the cluster has formed
  *   DIR/driver.lock            locked while the media driver runs
  *   DIR/proxy0.lock            locked while a proxy runs
  *   DIR/endpoints.properties   the client settings; only while `up` runs
@@ -154,7 +156,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Durably creates an empty file, unless it exists. */
-    static void mark(final Path directory, final String name) {
+    public static void mark(final Path directory, final String name) {
         if (Files.exists(directory.resolve(name))) {
             return;
         }

@@ -176,7 +176,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     }
 
     /** A server has no exit code 1, and its supervisor does not restart it after 2. */
-    private static CommandException atStart(final CommandException failure) {
+    public static CommandException atStart(final CommandException failure) {
         return failure.exitCode() == ExitCode.REFUSED
                 ? new CommandException(ExitCode.USAGE, failure.getMessage(), failure.details())
                 : failure;

@@ -125,7 +125,8 @@ public final class OwnAddress {
         }
     }
 
-    private static boolean isLocal(final InetAddress address) {
+    /** Returns whether this host can bind an address. */
+    public static boolean isLocal(final InetAddress address) {
         try {
             new DatagramSocket(new InetSocketAddress(address, 0)).close();
             return true;

@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.event.Level;
 
@@ -176,6 +177,26 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Components components) {
+        awaitReady(
+                startNode(configuration, node, directory, keys, admission, () -> "", components),
+                configuration,
+                components);
+        return MemberEndpoints.ingressEndpoints(members(configuration));
+    }
+
+    /**
+     * Like {@link #launchNode}, but does not wait.
+     *
+     * @param bootstrapObstacle returns why no new cluster may form now, or an empty string
+     */
+    public static SequencerNode startNode(
+            final Configuration configuration,
+            final int node,
+            final Path directory,
+            final SealKey.Source keys,
+            final Admission admission,
+            final Supplier<String> bootstrapObstacle,
+            final Components components) {
         final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
         requirePorts(members, node, configuration.get(Settings.BIND_ADDRESS), "");
@@ -193,10 +214,10 @@ public final class Sequencers {
                             .withThreads(thread -> threads.named(thread.label())),
                     OwnAddress.bindHost(configuration, members.get(node).host()),
                     repair(configuration),
+                    bootstrapObstacle,
                     new Listener()));
             DriverFiles.watchOwn(aeronDirectory, launched::isRunning, components);
-            awaitReady(launched, members.get(node), components);
-            return MemberEndpoints.ingressEndpoints(members);
+            return launched;
         } catch (final DamagedFileException damaged) {
             throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
         } catch (final SequencerInUseException inUse) {
@@ -265,7 +286,10 @@ public final class Sequencers {
         }
     }
 
-    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Components components) {
+    /** Waits without limit until a node of {@link #startNode} is ready. */
+    public static void awaitReady(
+            final SequencerNode node, final Configuration configuration, final Components components) {
+        final MemberEndpoints own = members(configuration).get(node.memberId());
         Readiness reported = Readiness.READY;
         while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
             if (node.readiness() != reported) {

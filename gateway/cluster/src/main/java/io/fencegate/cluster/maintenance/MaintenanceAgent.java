@@ -182,11 +182,10 @@ public final class MaintenanceAgent implements Agent {
             foreignStatuses++;
         }
         // A bootstrap needs every member to report that it knows all others, so this prevents it on all of them.
-        final boolean isTooOld = membership.state() == DirectoryState.EMPTY
-                && status.state() == DirectoryState.EMPTY
-                && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
+        final boolean areEmpty = membership.state() == DirectoryState.EMPTY && status.state() == DirectoryState.EMPTY;
+        final boolean isTooOld = areEmpty && !service.mayBootstrapWith(exchange.featureLevelOf(status.memberId()));
         membersTooOld.set(status.memberId(), isTooOld);
-        if (!isTooOld) {
+        if (!isTooOld && (!areEmpty || service.bootstrapObstacle().isEmpty())) {
             members.onStatus(clock.time(), status);
         }
     }
@@ -284,12 +283,17 @@ public final class MaintenanceAgent implements Agent {
             }
             default -> throw new IllegalStateException("unexpected membership step: step=" + decision.step());
         }
-        report(
-                membership.state() == DirectoryState.EMPTY && !membersTooOld.isEmpty()
-                        ? "does not form a new cluster with members of an earlier release, which would ignore its grant"
-                                + " delay: members=" + membersTooOld + "; upgrade them"
-                        : decision.message());
+        report(membership.state() == DirectoryState.EMPTY ? explainEmpty(decision) : decision.message());
         return 1;
+    }
+
+    private String explainEmpty(final Decision decision) {
+        if (!membersTooOld.isEmpty()) {
+            return "does not form a new cluster with members of an earlier release, which would ignore its grant"
+                    + " delay: members=" + membersTooOld + "; upgrade them";
+        }
+        final String obstacle = decision.step() == MembershipTracker.Step.WAIT ? service.bootstrapObstacle() : "";
+        return obstacle.isEmpty() ? decision.message() : obstacle;
     }
 
     private void storeMembership(final DirectoryState state, final List<Long> initialIncarnations) {

@@ -29,6 +29,11 @@ public interface ServiceHooks {
         return true;
     }
 
+    /** {@return why this member, while it has no log, lets no new cluster form; empty if it does} */
+    default String bootstrapObstacle() {
+        return "";
+    }
+
     /** Reports the highest {@link #bootstrapValue} of any member. It is first called before Raft starts. */
     default void onBootstrapValueOfAll(final int value) {
         // A service without such a value has nothing to agree on.

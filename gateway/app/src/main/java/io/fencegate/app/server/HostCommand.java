@@ -1,0 +1,117 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.proxy.ProxyServer;
+import io.fencegate.app.proxy.ProxySettings;
+import io.fencegate.app.proxy.ProxyTarget;
+import io.fencegate.assembly.Deployment;
+import io.fencegate.assembly.config.ClusterSettings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.role.OwnAddress;
+import io.fencegate.client.connection.address.HostPort;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code fencegate server}: runs one host of a cluster. */
+@Command(
+        name = "server",
+        description = {
+            "Run one host of a production cluster.",
+            "Runs this host's sequencer node and gateway member, and with --listen a proxy, until Ctrl-C or SIGTERM."
+                    + " Writes are replicated and synced, grants are sealed, and clients must log in. Hosts start in"
+                    + " any order."
+        },
+        footer = {
+            "",
+            "Example (create runs once, on a; the last command on each host):",
+            "  $ fencegate server secret cluster.secret --client app.login",
+            "  $ fencegate server create --members a,b,c",
+            "  $ fencegate server --members a,b,c --secret cluster.secret",
+            "",
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough shared memory,"
+                    + " directory in use, or the journal was lost or replaced; 3 the sequencer did not register a new"
+                    + " journal; 4 a stored file is damaged; 5 internal error or failed disk sync; 6 the shared memory"
+                    + " was lost, or the process was paused too long."
+        })
+public final class HostCommand extends ServerCommand {
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private OwnHost host;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Also run a proxy for Redis clients on this TCP address; sets proxy.listen.")
+    private String listen;
+
+    @Mixin
+    private CheckWaitOption checkWait;
+
+    private int node;
+
+    public HostCommand(final Terminal terminal) {
+        super(terminal, "server");
+    }
+
+    @Override
+    protected Map<String, String> flags() {
+        final Map<String, String> flags = cluster.flags();
+        if (listen != null) {
+            flags.put(Settings.PROXY_LISTEN.name(), listen);
+        }
+        return flags;
+    }
+
+    @Override
+    protected Configuration withDefaults(final Configuration configuration, final Path directory) {
+        node = host.index(configuration, terminal());
+        if (!ClusterSettings.isUnset(configuration, Settings.METRICS_LISTEN)) {
+            return configuration;
+        }
+        final HostPort own =
+                HostPort.parse("member", ownAddresses(configuration).get(0), 0);
+        final String bound = configuration.get(Settings.BIND_ADDRESS).orElse(own.host());
+        final boolean isBareIpv6 = bound.contains(":") && !bound.startsWith("[");
+        return configuration.with(
+                Map.of(Settings.METRICS_LISTEN, (isBareIpv6 ? "[" + bound + "]" : bound) + ":" + (own.port() + 1)),
+                "server");
+    }
+
+    @Override
+    protected List<String> ownAddresses(final Configuration configuration) {
+        return List.of(
+                configuration.get(Settings.SEQUENCER_MEMBERS).get(node),
+                configuration.get(Settings.GATEWAY_MEMBERS).get(node));
+    }
+
+    @Override
+    protected void beforeListening(final Configuration configuration, final Components components) {
+        if (configuration.get(Settings.SEAL_KEY_FILE).isEmpty()) {
+            throw new ConfigurationException("pass --secret with the cluster's secret file. For a new cluster, create"
+                    + " it once with: fencegate server secret FILE");
+        }
+        ProxySettings.requireFitForUp(configuration);
+        OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, node, components);
+    }
+
+    @Override
+    protected ServerEndpoints launch(
+            final Configuration configuration, final Path directory, final Components components) {
+        final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.besideServers(configuration)
+                .map(server -> servers -> server.launch(
+                        ProxyTarget.withOwnDriver(servers, configuration, components), directory, components));
+        return new Deployment(configuration, directory, terminal(), components)
+                .startHost(node, checkWait.duration(), proxy);
+    }
+}

@@ -1,0 +1,99 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.assembly.config.ClusterSecret;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.assembly.output.JsonObject;
+import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.secret.NewLogin;
+import io.fencegate.assembly.secret.PrivateFile;
+import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate server secret}: creates a cluster's secret file. */
+@Command(
+        name = "secret",
+        description = {
+            "Create a cluster's secret file.",
+            "It holds the seal key, the principals, and the login of the operator admin. Copy it to every host, and"
+                    + " never to a client. The commands keygen and credentials change it, and --credentials FILE logs"
+                    + " in as the operator."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate server secret cluster.secret --client app.login",
+            "",
+            "Exit codes: 0 success; 2 invalid usage, or a file already exists or cannot be written."
+        })
+public final class SecretCommand implements Callable<Integer> {
+    private static final String CLIENT = "app";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(paramLabel = "FILE", description = "Secret file to create.")
+    private Path file;
+
+    @Option(
+            names = "--client",
+            paramLabel = "FILE",
+            description = "Also add the principal " + CLIENT + ", and write its login to this new file.")
+    private Path client;
+
+    public SecretCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        final NewLogin operator = NewLogin.generate(new Principal(ClusterSecret.OPERATOR));
+        CredentialBook book = CredentialBook.NONE.with(operator.principal(), operator.verifier());
+        final JsonObject json = new JsonObject().put("file", file.toString());
+        if (client == null) {
+            PrivateFile.create(file, text(book, operator));
+        } else {
+            final NewLogin login = NewLogin.generate(new Principal(CLIENT));
+            book = book.with(login.principal(), login.verifier());
+            PrivateFile.create(file, text(book, operator));
+            createClient(login);
+            json.put("client", client.toString());
+        }
+        terminal.print(
+                output.json()
+                        ? json.toString()
+                        : NameText.printable("file=" + file + (client == null ? "" : " client=" + client)));
+        return ExitCode.DONE.code();
+    }
+
+    private void createClient(final NewLogin login) {
+        try {
+            PrivateFile.create(client, login.line() + "\n");
+        } catch (final CommandException unwritable) {
+            IoUtil.delete(file.toFile(), true);
+            throw unwritable;
+        }
+    }
+
+    private static String text(final CredentialBook book, final NewLogin operator) {
+        final StringBuilder text = new StringBuilder("# Copy this file to every server, and never to a client.\n")
+                .append(ClusterSecret.HEADER)
+                .append('\n')
+                .append(ClusterSecret.OPERATOR_LOGIN.line(operator.line()))
+                .append(ClusterSecret.KEY.line(SealKeyFile.randomDigits()));
+        book.format("").lines().forEach(line -> text.append(ClusterSecret.PRINCIPAL.line(line)));
+        return text.toString();
+    }
+}

@@ -1,0 +1,176 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.testsupport.Await;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three hosts of {@code fencegate server} on loopback. {@code chaos server} covers their failures under load. */
+@Tag("system")
+@Timeout(value = 6, unit = TimeUnit.MINUTES)
+class ServerTest {
+    private static final int HOSTS = 3;
+    private static final int PORTS_APART = 6;
+    private static final int PORTS = 50;
+
+    private final List<Spawned> processes = new ArrayList<>();
+    private final int port = PortFinder.inARow("127.0.0.1", PORTS);
+    private final int proxyPort = port + PORTS - 1;
+    private final String members = IntStream.range(0, HOSTS)
+            .mapToObj(host -> "127.0.0.1:" + (port + host * PORTS_APART))
+            .collect(Collectors.joining(","));
+
+    @TempDir
+    private Path directory;
+
+    private String secret;
+
+    @BeforeEach
+    void createSecret() {
+        secret = directory.resolve("secret").toString();
+        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
+    }
+
+    @AfterEach
+    void stop() {
+        processes.forEach(Spawned::terminate);
+        CloseHelper.closeAll(processes);
+    }
+
+    @Test
+    void aClusterIsCreatedOnceAndItsProxyIsOnItsOwn() throws Exception {
+        assertEquals(0, run("server create --node 0 --dir " + dataOf(0)).exitCode());
+        try (ServerSocket taken = new ServerSocket(proxyPort, 1, InetAddress.getByName("127.0.0.1"))) {
+            final Spawned withProxy =
+                    start("server --listen 127.0.0.1:" + taken.getLocalPort() + " --set proxy.login.required=false", 0);
+            awaitReady(List.of(withProxy, start("server", 1), start("server", 2)));
+            withProxy.awaitErr("the proxy cannot start, and keeps trying");
+            append("first", 0);
+            awaitStatus(1, "STARTING");
+        }
+        awaitStatus(0, "HEALTHY canLoseHost=false");
+        assertTrue(askProxy("FG.ACQUIRE orders 1000").startsWith("-NOAUTH"), "it has the operator's login");
+        assertFalse(Files.readString(dataOf(0).resolve("endpoints.properties")).contains("credentials"));
+
+        stop();
+        IntStream.range(0, HOSTS).forEach(host -> IoUtil.delete(dataOf(host).toFile(), false));
+        final Spawned first = start("server", 0);
+        start("server", 1).awaitErr("member0=EMPTY member2=");
+        start("server", 2).awaitErr("member0=EMPTY member1=EMPTY");
+        first.awaitErr("run fencegate server create");
+        // A cluster would form within a second of that.
+        assertEquals(3, run("acquire orders --timeout 4s").exitCode());
+    }
+
+    @Test
+    void itReplacesSeparateUnitsHostByHost() throws Exception {
+        final List<Spawned> units = new ArrayList<>();
+        for (int host = 0; host < HOSTS; host++) {
+            units.add(start("sequencer", host));
+        }
+        awaitReady(units);
+        assertEquals(0, run("init --node 0 --dir " + dataOf(0)).exitCode());
+        for (int host = 0; host < HOSTS; host++) {
+            units.add(start("gateway", host));
+        }
+        awaitReady(units.subList(HOSTS, 2 * HOSTS));
+
+        for (int host = 0; host < HOSTS; host++) {
+            awaitStatus(0, "HEALTHY");
+            CloseHelper.closeAll(units.get(HOSTS + host), units.get(host));
+            append("without " + host, host);
+            awaitReady(List.of(start("server", host)));
+        }
+        awaitStatus(0, "HEALTHY");
+        assertEquals(
+                List.of("without 0", "without 1", "without 2"),
+                InProcess.run("read", "orders", "--all", "--url", url(), "--credentials", secret)
+                        .out()
+                        .lines()
+                        .toList());
+    }
+
+    private String url() {
+        return "fencegate://" + members + "?gateway=auto&timeout=60s";
+    }
+
+    private void append(final String text, final long offset) throws Exception {
+        final Path login = Files.createTempFile(directory, "admin", ".login");
+        Files.writeString(login, Files.readString(Path.of(secret)).replaceFirst("(?s).*\noperator (\\S+).*", "$1"));
+        try (FencegateConnection gate = FencegateConnection.connect(url() + "&credentials=" + login)) {
+            assertEquals(
+                    offset,
+                    gate.mutex("orders")
+                            .write(text.getBytes(StandardCharsets.UTF_8))
+                            .offset());
+        }
+    }
+
+    private String askProxy(final String command) throws IOException {
+        try (Socket proxy = new Socket("127.0.0.1", proxyPort)) {
+            proxy.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new BufferedReader(new InputStreamReader(proxy.getInputStream(), StandardCharsets.US_ASCII))
+                    .readLine();
+        }
+    }
+
+    private void awaitStatus(final int exitCode, final String text) {
+        final InProcess[] last = {null};
+        Await.slowlyUntil(
+                () -> {
+                    last[0] = InProcess.run("status", "--url", "fencegate://" + members);
+                    return last[0].exitCode() == exitCode && last[0].out().contains(text);
+                },
+                () -> last[0].toString());
+    }
+
+    private static void awaitReady(final List<Spawned> servers) throws IOException {
+        for (final Spawned server : servers) {
+            final String line = server.line();
+            assertTrue(line != null && line.startsWith("READY "), server.err());
+        }
+    }
+
+    private Spawned start(final String command, final int host) throws IOException {
+        final Spawned server = Spawned.start(directory, args(command + " --node " + host + " --dir " + dataOf(host)));
+        processes.add(server);
+        return server;
+    }
+
+    private InProcess run(final String command) {
+        return InProcess.run(args(command));
+    }
+
+    private String[] args(final String command) {
+        return (command + " --set cluster.members=" + members + " --set cluster.secret.file=" + secret).split(" ");
+    }
+
+    private Path dataOf(final int host) {
+        return directory.resolve("host" + host);
+    }
+}
