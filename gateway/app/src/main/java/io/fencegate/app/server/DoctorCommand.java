@@ -13,7 +13,9 @@ import io.fencegate.assembly.threads.EventLoops;
 import io.fencegate.tuning.Doctor;
 import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
+import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.Profile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,9 +27,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "doctor",
         description = {
-            "Check this host's configuration and suggest fixes.",
+            "Check this host and the settings, and suggest fixes.",
             "Checks the JVM, CPUs, memory, socket buffers, journal volume and time sources against the selected"
-                    + " profile. Changes nothing."
+                    + " profile. Warns of settings that are unfit for production: unsynced writes, and no retention,"
+                    + " seal key or logins. Takes the server's options, and changes nothing."
         },
         footer = {
             "",
@@ -46,20 +49,24 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private ConfigurationOptions options;
 
+    @Mixin
+    private ClusterOptions cluster;
+
     public DoctorCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
-        return options.run(terminal, output.json(), Map.of(), this::execute);
+        return options.run(terminal, output.json(), cluster.flags(), this::execute);
     }
 
     private int execute(final Configuration settings) {
-        final List<Finding> findings = Doctor.run(
+        final List<Finding> findings = new ArrayList<>(Doctor.run(
                 effectiveProfile(settings),
                 EventLoops.ofHost(settings).count(),
-                DataDirectory.journalOf(settings, options.directory(terminal)));
+                DataDirectory.journalOf(settings, options.directory(terminal))));
+        findings.addAll(new DeploymentChecks(settings).run(new LinuxHost()::text));
         boolean failed = false;
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;

@@ -1,0 +1,97 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code server} derives from two options, what it refuses, and what {@code doctor} says of it. */
+class ServerSettingsTest {
+    private static final String MEMBERS = "127.0.0.1,127.0.0.2:14000,127.0.0.3";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void twoOptionsGiveSafeSettings() {
+        final String out = run("server --members " + MEMBERS + " --secret s --node 1 --print-config")
+                .out();
+
+        for (final String line : List.of(
+                "sequencer.members=127.0.0.1:13110,127.0.0.2:14000,127.0.0.3:13110 ",
+                "gateway.members=127.0.0.1:13140,127.0.0.2:14030,127.0.0.3:13140 ",
+                "journal.durability=replicated ",
+                "seal.key.file=s ",
+                "sequencer.credentials.file=s ",
+                "gateway.credentials.file=s ",
+                "sequencer.operator=admin ",
+                "proxy.login.required=true ",
+                "metrics.listen=127.0.0.2:14001 ")) {
+            assertTrue(out.contains("\n" + line), line);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "server|pass --members",
+                "server --members 127.0.0.1,127.0.0.2|expected 3 or 5 hosts",
+                "server --members 127.0.0.1,127.0.0.2,127.0.0.1:13110|given twice",
+                "server --members " + MEMBERS + "|pass --node",
+                "server --members " + MEMBERS + " --node 3|no such member",
+                "server --members " + MEMBERS + " --node 0|pass --secret",
+                "server --members " + MEMBERS + " --node 0 --set journal.durability=disk|journal.durability=replicated",
+                "server --members " + MEMBERS + " --set sequencer.members=127.0.0.1:1|remove one of the two",
+                "server --members 127.0.0.1,198.51.100.1,198.51.100.2 --node 0|resolves to a loopback address",
+                "server create --members " + MEMBERS + " --node 1|run this command on 127.0.0.1:13110"
+            })
+    void anUnfitCommandIsRefusedBeforeItWrites(final String args, final String reason) {
+        final InProcess refused = run(args);
+
+        assertEquals(2, refused.exitCode(), refused::err);
+        assertTrue(refused.err().contains(reason), refused::err);
+        assertFalse(Files.exists(directory.resolve("data")));
+    }
+
+    @Test
+    void aSequencerBesideAGatewaysDataIsCreatedOnlyWithAGrantDelay() throws IOException {
+        Files.createFile(Files.createDirectory(directory.resolve("data")).resolve("journal.begun"));
+        final String create = "server create --members " + MEMBERS + " --node 0";
+
+        final InProcess refused = run(create);
+        assertTrue(refused.exitCode() == 1 && refused.err().contains("sequencer.grant.delay"), refused::err);
+        assertEquals(0, run(create + " --set sequencer.grant.delay=1m").exitCode());
+    }
+
+    @Test
+    void doctorWarnsOfWhatIsUnfitForProduction() {
+        assertEquals(List.of("durability", "retention", "logins"), warnings(""));
+        assertEquals(
+                List.of("durability", "retention", "seal-key", "logins"),
+                warnings(" --set sequencer.members=127.0.0.1:13110"));
+        assertEquals(List.of("retention"), warnings(" --members " + MEMBERS + " --secret s"));
+        assertEquals(List.of(), warnings(" --members " + MEMBERS + " --secret s --set journal.retain.length=1g"));
+    }
+
+    private List<String> warnings(final String options) {
+        final InProcess doctor = run("doctor" + options);
+        assertEquals(0, doctor.exitCode(), doctor::out);
+        return Stream.of("durability", "retention", "seal-key", "logins")
+                .filter(check -> doctor.out().contains("WARN  " + check))
+                .toList();
+    }
+
+    private InProcess run(final String args) {
+        return InProcess.run((args + " --dir " + directory.resolve("data")).split(" "));
+    }
+}

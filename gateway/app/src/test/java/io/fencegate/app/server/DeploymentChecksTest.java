@@ -1,0 +1,31 @@
+package io.fencegate.app.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.config.Source;
+import io.fencegate.tuning.Health;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeploymentChecksTest {
+    @ParameterizedTest
+    @CsvSource({"replicated, 212992, WARN", "replicated, 2097152, OK", "disk, 212992, OK"})
+    void onlyAClusterNeedsLargeReceiveBuffers(final String durability, final String limit, final Health expected) {
+        final Configuration settings =
+                Configuration.of(Settings.own(), List.of(new Source("test", Map.of("journal.durability", durability))));
+
+        assertEquals(
+                expected,
+                new DeploymentChecks(settings)
+                        .run(path -> Optional.of(limit)).stream()
+                                .filter(finding -> finding.check().equals("cluster-buffers"))
+                                .findFirst()
+                                .orElseThrow()
+                                .health());
+    }
+}
