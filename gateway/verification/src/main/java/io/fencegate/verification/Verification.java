@@ -7,6 +7,7 @@ import io.fencegate.verification.combined.CombinedCommand;
 import io.fencegate.verification.diskfull.DiskfullCommand;
 import io.fencegate.verification.flips.FlipsCommand;
 import io.fencegate.verification.floods.FloodsCommand;
+import io.fencegate.verification.hosts.HostsCommand;
 import io.fencegate.verification.kills.KillsCommand;
 import io.fencegate.verification.network.NetworkCommand;
 import io.fencegate.verification.network.resilience.ResilienceCommand;
@@ -54,7 +55,8 @@ public final class Verification extends RootCommand {
                                         .addSubcommand(new NetworkCommand(terminal))
                                         .addSubcommand(new PowercutCommand(terminal))
                                         .addSubcommand(new ProxiesCommand(terminal))
-                                        .addSubcommand(new ResilienceCommand(terminal)))
+                                        .addSubcommand(new ResilienceCommand(terminal))
+                                        .addSubcommand(new HostsCommand(terminal)))
                         .addSubcommand(new VerifyCommand(terminal)),
                 terminal,
                 args);

@@ -4,6 +4,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.client.Clients;
+import io.fencegate.verification.harness.client.ProxyTunnel;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
@@ -40,7 +41,7 @@ final class Load implements AutoCloseable {
                 .withSequencer(chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"), Network.clientEgress())
                 .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
                 .withCredentials(PRINCIPAL, secret);
-        tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), PRINCIPAL, secret);
+        tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), Chart.PROXY, PRINCIPAL, secret);
         workload = new ClusterWorkload(supervisor);
         clients = workload.clients();
         supervisor.whileWaiting(() -> tunnel.route(cluster.endpoints(Chart.PROXY)));

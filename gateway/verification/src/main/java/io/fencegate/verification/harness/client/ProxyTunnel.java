@@ -1,4 +1,4 @@
-package io.fencegate.verification.pods;
+package io.fencegate.verification.harness.client;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.verification.harness.Checks;
@@ -28,10 +28,10 @@ import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 
 /**
- * Carries plain connections from a loopback port to the proxy's Service, each to the next ready pod, over TLS and after a
- * login. It verifies the certificate for the Service's name. Thread-safe.
+ * Carries plain connections from a loopback port to several proxies, each to the next ready one, over TLS and after a
+ * login. It verifies the certificate for the name that they share. Thread-safe.
  */
-final class ProxyTunnel implements AutoCloseable {
+public final class ProxyTunnel implements AutoCloseable {
     private static final int TIMEOUT_MS = 30_000;
 
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -43,13 +43,15 @@ final class ProxyTunnel implements AutoCloseable {
     private final AtomicLong logins = new AtomicLong();
     private final SSLSocketFactory tls;
     private final ServerSocket listener;
+    private final String serverName;
     private final String principal;
     private final String secret;
     private volatile List<InetSocketAddress> endpoints = List.of();
     private volatile String failure;
 
     /** Starts listening. It trusts only the certificate, which is in PEM. */
-    ProxyTunnel(final byte[] certificate, final String principal, final String secret) {
+    public ProxyTunnel(final byte[] certificate, final String serverName, final String principal, final String secret) {
+        this.serverName = serverName;
         this.principal = principal;
         this.secret = secret;
         try {
@@ -72,12 +74,12 @@ final class ProxyTunnel implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
     /** Returns the number of connections that have logged in. */
-    long logins() {
+    public long logins() {
         return logins.get();
     }
 
@@ -86,7 +88,7 @@ final class ProxyTunnel implements AutoCloseable {
      *
      * @throws CommandException VIOLATION if a certificate or a login was refused
      */
-    void route(final List<InetSocketAddress> ready) {
+    public void route(final List<InetSocketAddress> ready) {
         endpoints = ready;
         if (failure != null) {
             throw Checks.violation(failure);
@@ -94,7 +96,7 @@ final class ProxyTunnel implements AutoCloseable {
     }
 
     /** Returns the first line of the reply to a command, sent over TLS with or without a login, or why there is none. */
-    String ask(final boolean logsIn, final String... command) {
+    public String ask(final boolean logsIn, final String... command) {
         try (Socket proxy = connect()) {
             if (logsIn) {
                 logIn(proxy);
@@ -140,7 +142,7 @@ final class ProxyTunnel implements AutoCloseable {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(TIMEOUT_MS);
             plain.connect(endpoint, TIMEOUT_MS);
-            final SSLSocket socket = (SSLSocket) tls.createSocket(plain, Chart.PROXY, endpoint.getPort(), true);
+            final SSLSocket socket = (SSLSocket) tls.createSocket(plain, serverName, endpoint.getPort(), true);
             final SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
@@ -148,7 +150,7 @@ final class ProxyTunnel implements AutoCloseable {
             return socket;
         } catch (final IOException failed) {
             if (failed.getCause() instanceof CertificateException) {
-                failure = "the proxy's certificate is not valid for " + Chart.PROXY + ": " + failed.getMessage();
+                failure = "the proxy's certificate is not valid for " + serverName + ": " + failed.getMessage();
             }
             CloseHelper.quietClose(plain);
             throw failed;
