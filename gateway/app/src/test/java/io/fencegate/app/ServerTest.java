@@ -74,7 +74,8 @@ class ServerTest {
             awaitStatus(1, "STARTING");
         }
         awaitStatus(0, "HEALTHY canLoseHost=false");
-        assertTrue(askProxy("FG.ACQUIRE orders 1000").startsWith("-NOAUTH"), "it has the operator's login");
+        final String reply = listAtProxy();
+        assertTrue(reply.startsWith("-NOAUTH"), reply);
         assertFalse(Files.readString(dataOf(0).resolve("endpoints.properties")).contains("credentials"));
 
         stop();
@@ -131,9 +132,10 @@ class ServerTest {
         }
     }
 
-    private String askProxy(final String command) throws IOException {
+    /** Returns the first line of the reply to a client without a login. */
+    private String listAtProxy() throws IOException {
         try (Socket proxy = new Socket("127.0.0.1", proxyPort)) {
-            proxy.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            proxy.getOutputStream().write("*1\r\n$7\r\nFG.LIST\r\n".getBytes(StandardCharsets.US_ASCII));
             return new BufferedReader(new InputStreamReader(proxy.getInputStream(), StandardCharsets.US_ASCII))
                     .readLine();
         }

@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -48,6 +49,10 @@ class ShortLivedNamesTest {
     private static final boolean IS_MILLION = Boolean.getBoolean("names.million");
     private static final int CAPACITY = IS_MILLION ? 65_536 : 256;
     private static final int NAMES = IS_MILLION ? 1_000_000 : Boolean.getBoolean("tests.full") ? 2000 : 800;
+
+    /** More than an automatic table keeps of idle fences. {@code -Dstreams} sets another number. */
+    private static final int STREAMS = Integer.getInteger("streams", IS_MILLION ? 1_000_000 : 70_000);
+
     private static final int OPENS_PENDING = 64;
     private static final Issuer ISSUER = Issuer.parse("etcd:test");
     private static final byte[] VALUE = "value".getBytes(StandardCharsets.UTF_8);
@@ -95,6 +100,32 @@ class ShortLivedNamesTest {
     }
 
     @Test
+    void aStreamForEachOrderNeedsNoSettingUpToAMillion() throws Exception {
+        final String[] settings = {
+            "--set", "tokens.issuer=etcd", "--set", "fences.capacity=" + (STREAMS > 1 << 20 ? STREAMS : "")
+        };
+        try (Spawned up = up(settings);
+                FencegateClient client = connect()) {
+            openAll(client, STREAMS, ShortLivedNamesTest::stream, writer -> writer.write(VALUE));
+            stop(up);
+        }
+        try (Spawned up = up(settings);
+                FencegateClient client = connect()) {
+            for (int number = 0; number < STREAMS; number += STREAMS / 100) {
+                assertArrayEquals(VALUE, client.read(stream(number).resource()).payload());
+            }
+            final String counters = InProcess.run("stat", "gateway", "--json", "--dir", directory.toString())
+                    .out();
+            assertTrue(counters.contains("\"fences\":" + STREAMS + ","), counters);
+            stop(up);
+        }
+    }
+
+    private static Grant stream(final int number) {
+        return ISSUER.grant("order/" + new UUID(number, number), 1 + number);
+    }
+
+    @Test
     void deletedResourcesMakeRoomAndKeepTheirHistoryApart() throws Exception {
         final String[] settings = {"--nodes", "1", "--set", "fences.capacity=2"};
         try (Spawned up = up(settings);
@@ -135,10 +166,18 @@ class ShortLivedNamesTest {
 
     private static void openAll(
             final FencegateClient client, final IntFunction<Grant> grants, final Consumer<FencedWriter> check) {
+        openAll(client, NAMES, grants, check);
+    }
+
+    private static void openAll(
+            final FencegateClient client,
+            final int count,
+            final IntFunction<Grant> grants,
+            final Consumer<FencedWriter> check) {
         final Deque<FencedWriter> pending = new ArrayDeque<>();
         final IdleStrategy idle = new BackoffIdleStrategy();
-        for (int number = 0; number < NAMES || !pending.isEmpty(); ) {
-            if (number < NAMES && pending.size() < OPENS_PENDING) {
+        for (int number = 0; number < count || !pending.isEmpty(); ) {
+            if (number < count && pending.size() < OPENS_PENDING) {
                 pending.add(client.openAsync(grants.apply(number++)));
             } else if (pending.peek().state() != WriterState.OPENING) {
                 try (FencedWriter writer = pending.remove()) {
