@@ -1,0 +1,77 @@
+package io.fencegate.app.proxy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.process.Components;
+import io.fencegate.client.connection.address.GatewayAddress;
+import io.fencegate.cluster.config.PortFinder;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("system")
+@Timeout(120)
+class ProxyServerTest {
+    private static final String HOST = "127.0.0.1";
+
+    @Test
+    void besideServersItStartsAgainAfterOneOfItsThreadsFails(@TempDir final Path directory) throws Exception {
+        final int port = PortFinder.inARow(HOST, 4);
+        final Configuration configuration = Configuration.of(Settings.own(), List.of())
+                .with(
+                        Map.of(
+                                Settings.PROXY_LISTEN, HOST + ":" + port,
+                                Settings.CLIENT_SEQUENCER_ENDPOINTS, "0=" + HOST + ":" + (port + 1),
+                                Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(HOST + ":" + (port + 2))),
+                        "test");
+        try (Components components = new Components(() -> false)) {
+            ProxyServer.besideServers(configuration)
+                    .orElseThrow()
+                    .launch(ProxyTarget.find(configuration, directory, components), directory, components);
+            try (Socket before = new Socket(HOST, port)) {
+                assertEquals("+PONG", ping(before));
+
+                final Thread failing = new Thread(groupOfProxy(), () -> {
+                    throw new IllegalStateException("planted");
+                });
+                failing.start();
+                failing.join();
+                components.runTasks();
+
+                assertNull(reader(before).readLine());
+            }
+            try (Socket after = new Socket(HOST, port)) {
+                assertEquals("+PONG", ping(after));
+            }
+        }
+    }
+
+    private static ThreadGroup groupOfProxy() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getThreadGroup)
+                .filter(ProxyThreads.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String ping(final Socket proxy) throws IOException {
+        proxy.getOutputStream().write("*1\r\n$4\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));
+        return reader(proxy).readLine();
+    }
+
+    private static BufferedReader reader(final Socket proxy) throws IOException {
+        return new BufferedReader(new InputStreamReader(proxy.getInputStream(), StandardCharsets.US_ASCII));
+    }
+}
