@@ -63,7 +63,7 @@ public final class Gateway implements AutoCloseable {
         usesInit = layout.usesInit();
         partition = layout.partition();
         addresses = layout.addresses();
-        options = optionsOf(layout);
+        options = optionsOf(layout, 0);
         for (int i = 0; i < addresses.size(); i++) {
             final String name = layout.name() + (isReplicated() ? "-member" + i : "");
             final Disk disk = new Disk(deployment.root().resolve(name));
@@ -78,7 +78,7 @@ public final class Gateway implements AutoCloseable {
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
             final Path directory = isReplicated() ? GatewayDirectory.member(disk.root(), i) : disk.root();
-            final List<String> command = deployment.serverCommand(args, options);
+            final List<String> command = deployment.serverCommand(args, optionsOf(layout, i));
             nodes.add(deployment.supervisor().add(new Member(i, disk, directory, deployment.logs(), command, floor)));
         }
         final List<Object> driverArgs =
@@ -86,8 +86,11 @@ public final class Gateway implements AutoCloseable {
         driver = isReplicated() ? null : deployment.server(layout.name() + "-driver", driverArgs, options);
     }
 
-    private List<String> optionsOf(final Layout layout) {
+    private List<String> optionsOf(final Layout layout, final int node) {
         final Map<String, String> settings = new TreeMap<>(layout.settings());
+        // As during a rolling change, the members' limits differ, and the lowest must apply.
+        settings.computeIfPresent(
+                Settings.FENCES_CAPACITY.name(), (name, limit) -> Long.toString(Long.parseLong(limit) + node));
         settings.put(Settings.GATEWAY_PARTITION.name(), partition.toString());
         settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (usesInit) {
