@@ -90,6 +90,7 @@
             <includes>
                 <include>container/Dockerfile</include>
                 <include>container/compose.yaml</include>
+                <include>container/compose.server.yaml</include>
                 <include>container/chart/**</include>
                 <include>licences/*.txt</include>
                 <include>sample/**</include>

@@ -17,21 +17,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** Has Compose resolve the Compose file, and runs its services in one network namespace, each on an address of its own. */
+/** Has Compose resolve a Compose file, and runs its services in one network namespace, each on an address of its own. */
 @Tag("system")
 @Timeout(1800)
 final class ComposeIT {
     private static final String REDIS =
             "{ printf 'AUTH %s %s\\r\\n' $(tr : ' ' </etc/fencegate/logins/app.login); printf '%s\\r\\n' \"$@\" QUIT; } |"
-                    + " openssl s_client -quiet -connect proxy:7379 -CAfile /etc/fencegate/tls/tls.crt"
-                    + " -verify_hostname proxy -verify_return_error";
+                    + " openssl s_client -quiet -connect $0:7379 -CAfile /etc/fencegate/tls/tls.crt"
+                    + " -verify_hostname $0 -verify_return_error";
     private static final String BACK_UP = "rm -rf /tmp/backup && fencegate backup . /tmp/backup --require-complete >&2"
             + " && tar -cS -C /tmp backup && rm -r /tmp/backup";
     private static final String RESTORE =
@@ -55,18 +54,11 @@ final class ComposeIT {
     private final Map<String, Program> servers = new LinkedHashMap<>();
     private Map<String, Node> services;
     private Program network;
+    private String operator = "sequencer-0";
+    private String proxy = "proxy";
 
     @TempDir
     private Path directory;
-
-    @BeforeEach
-    void resolve() throws Exception {
-        Program.assumeInstalled("docker-compose");
-        Files.copy(Image.SOURCES.resolve("compose.yaml"), directory.resolve("compose.yaml"));
-        services = Node.parse(new Helm(directory).run("docker-compose config"))
-                .at("0.services")
-                .entries();
-    }
 
     @AfterEach
     void kill() {
@@ -77,7 +69,8 @@ final class ComposeIT {
     }
 
     @Test
-    void onlyTheProxyIsPublishedAndEveryRootIsReadOnly() {
+    void onlyTheProxyIsPublishedAndEveryRootIsReadOnly() throws Exception {
+        resolve("compose.yaml");
         assertEquals(8, services.size());
         services.forEach((name, service) -> {
             assertEquals("true", service.text("read_only"), name);
@@ -89,6 +82,55 @@ final class ComposeIT {
     @Test
     @Tag("full")
     void theServicesGoFromEmptyVolumesToServingWithLoginsAndTls() throws Exception {
+        resolve("compose.yaml");
+        final Image image = createAll();
+        start(List.copyOf(containers.keySet()));
+        for (final String name : List.of("sequencer-1", "gateway-1", "proxy")) {
+            final List<String> test = services.get(name).at("healthcheck.test").texts();
+            Await.slowlyUntil(() -> exec(name, test.subList(1, test.size())).exitCode() == 0, servers::toString);
+        }
+
+        allowAndWrite();
+
+        backUpAndRestore(image);
+        grow(image);
+        stop(List.copyOf(servers.keySet()));
+    }
+
+    @Test
+    @Tag("full")
+    void theServersServeOnceTheClusterIsCreated() throws Exception {
+        resolve("compose.server.yaml");
+        operator = "server-0";
+        proxy = "server-1";
+        createAll();
+        for (final String name : containers.keySet()) {
+            // Here the services share their addresses, and so cannot all listen on 0.0.0.0.
+            containers.get(name).environment(Map.of("FENCEGATE_PROXY_LISTEN", name + ":7379"));
+            launch(name);
+        }
+        Await.slowlyUntil(
+                () -> servers.get(operator).toString().contains("fencegate server create"), servers::toString);
+        exec(operator, List.of("fencegate", "server", "create")).succeed();
+        start(List.of());
+
+        final List<String> test = services.get(proxy).at("healthcheck.test").texts();
+        Await.slowlyUntil(() -> exec(proxy, test.subList(1, test.size())).exitCode() == 0, servers::toString);
+        allowAndWrite();
+        Await.slowlyUntil(() -> exec(proxy, List.of("fencegate", "status")).exitCode() == 0, servers::toString);
+        stop(List.copyOf(servers.keySet()));
+    }
+
+    private void resolve(final String file) throws Exception {
+        Program.assumeInstalled("docker-compose");
+        Files.copy(Image.SOURCES.resolve(file), directory.resolve("compose.yaml"));
+        services = Node.parse(new Helm(directory).run("docker-compose config"))
+                .at("0.services")
+                .entries();
+    }
+
+    /** Creates the containers and their network, and runs the one that creates the secrets. */
+    private Image createAll() throws Exception {
         Image.assumeSupported(directory);
         final Image image = Image.build(directory.resolve("image"));
         final StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
@@ -103,21 +145,15 @@ final class ComposeIT {
                 .entrypoint(List.of("sh", "-c", "echo READY; sleep infinity"))
                 .start();
         network.awaitReady();
-        start(List.copyOf(containers.keySet()));
-        for (final String name : List.of("sequencer-1", "gateway-1", "proxy")) {
-            final List<String> test = services.get(name).at("healthcheck.test").texts();
-            Await.slowlyUntil(() -> exec(name, test.subList(1, test.size())).exitCode() == 0, servers::toString);
-        }
+        return image;
+    }
 
+    private void allowAndWrite() throws Exception {
         assertContains(redis("FG.ACQUIRE orders 600000"), "NOT_ALLOWED");
-        exec("sequencer-0", List.of("fencegate", "sequencer", "access", "allow", "app", "", "acquire", "watch"))
+        exec(operator, List.of("fencegate", "sequencer", "access", "allow", "app", "", "acquire", "watch"))
                 .succeed();
         final String ticket = redis("FG.ACQUIRE orders 600000").split("\r\n")[3];
         assertContains(redis("FG.APPEND " + ticket + " 0 hello", "FG.GET orders"), "\r\nhello\r\n");
-
-        backUpAndRestore(image);
-        grow(image);
-        stop(List.copyOf(servers.keySet()));
     }
 
     /** Loses every member's volume, and follows the page on Kubernetes. */
@@ -202,12 +238,16 @@ final class ComposeIT {
 
     private void start(final List<String> names) throws IOException {
         for (final String name : names) {
-            final String[] command = words(services.get(name).at("command")).toArray(String[]::new);
-            servers.put(name, containers.get(name).networkOf(network).start(command));
+            launch(name);
         }
         for (final Program server : servers.values()) {
             assertDoesNotThrow(server::awaitReady, servers::toString);
         }
+    }
+
+    private void launch(final String name) throws IOException {
+        final String[] command = words(services.get(name).at("command")).toArray(String[]::new);
+        servers.put(name, containers.get(name).networkOf(network).start(command));
     }
 
     private void stop(final List<String> names) throws InterruptedException {
@@ -245,9 +285,9 @@ final class ComposeIT {
     }
 
     private String redis(final String... commands) throws Exception {
-        final List<String> line = new ArrayList<>(List.of("sh", "-c", REDIS, "sh"));
+        final List<String> line = new ArrayList<>(List.of("sh", "-c", REDIS, proxy));
         line.addAll(List.of(commands));
-        final Program client = exec("sequencer-0", line);
+        final Program client = exec(operator, line);
         client.exitCode();
         return client.out();
     }
