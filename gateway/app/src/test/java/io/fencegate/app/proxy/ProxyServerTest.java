@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/** A proxy in this process, whose servers are down. */
 @Tag("system")
 @Timeout(120)
 class ProxyServerTest {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** The warnings of {@code doctor} about a deployment's settings. */
 class DeploymentChecksTest {
     @ParameterizedTest
     @CsvSource({"replicated, 212992, WARN", "replicated, 2097152, OK", "disk, 212992, OK"})

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/** The fence table's limits, as memory and settings decide them. */
 class FenceCapacityTest {
     private final Map<String, String> files =
             new HashMap<>(Map.of("/proc/self/cgroup", "0::/a", "/proc/meminfo", "MemTotal:       16777216 kB"));

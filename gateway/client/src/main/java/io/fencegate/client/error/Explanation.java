@@ -90,6 +90,12 @@ record Explanation(String problem, String advice) {
             case NO_RECORD -> new Explanation("The resource has no such record", "");
             case TRIMMED ->
                 new Explanation("Retention has removed the requested records", "Start from a later position.");
+            default -> ofLogin(verdict);
+        };
+    }
+
+    private static Explanation ofLogin(final Verdict verdict) {
+        return switch (verdict) {
             case LOGIN_REQUIRED -> new Explanation("The gateway requires a login", "Configure credentials.");
             case WRONG_CREDENTIALS ->
                 new Explanation("Authentication with the gateway failed", "Check the name and secret.");

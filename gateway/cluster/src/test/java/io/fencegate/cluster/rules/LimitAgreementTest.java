@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
+/** Which limits apply when the members report different ones. */
 class LimitAgreementTest {
     private static final TableLimits EARLIER = new TableLimits(10, 100);
     private static final TableLimits HIGH = new TableLimits(1000, 9000);

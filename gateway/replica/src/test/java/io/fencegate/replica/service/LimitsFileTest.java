@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The file in which a member remembers the fence table's limits. */
 class LimitsFileTest {
     private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, true);
     private static final TableLimits EARLIER_DEFAULTS = new TableLimits(65_536, 2 << 20);

@@ -21,6 +21,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** Resolves {@code gateway=auto} against status ports on loopback. */
 class GatewayDiscoveryTest {
     private final List<ServerSocket> ports = new ArrayList<>();
 
