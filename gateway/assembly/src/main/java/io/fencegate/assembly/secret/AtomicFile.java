@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -55,13 +56,25 @@ public final class AtomicFile {
                     Files.setAttribute(temporary, "posix:group", Files.getAttribute(real, "posix:group"));
                 }
                 Files.setPosixFilePermissions(temporary, mode);
-                Files.setOwner(temporary, Files.getOwner(real));
+                keepOwner(real, temporary, mode);
             }
             Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(temporary);
         }
         JournalDirectory.sync(real.toAbsolutePath().getParent());
+    }
+
+    /** Only root can give a file away. Its former owner keeps access if the file is shared through its group. */
+    private static void keepOwner(final Path real, final Path temporary, final Set<PosixFilePermission> mode)
+            throws IOException {
+        try {
+            Files.setOwner(temporary, Files.getOwner(real));
+        } catch (final FileSystemException notPermitted) {
+            if (!mode.contains(PosixFilePermission.GROUP_WRITE)) {
+                throw notPermitted;
+            }
+        }
     }
 
     private static Path write(final Path file, final String text) throws IOException {

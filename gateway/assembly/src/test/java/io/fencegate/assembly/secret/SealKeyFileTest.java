@@ -113,6 +113,21 @@ class SealKeyFileTest {
     }
 
     @Test
+    void theGroupMayWriteToItOnlyWhereItCouldReplaceIt() throws IOException {
+        final SealKeyFile file = write(ONE);
+        Files.setAttribute(directory.resolve("key"), "unix:mode", 0660);
+        for (final int mode : List.of(0770, 02750, 03770)) {
+            Files.setAttribute(directory, "unix:mode", mode);
+            assertThrows(CommandException.class, file::live);
+        }
+
+        Files.setAttribute(directory, "unix:mode", 02770);
+        assertEquals(1, file.live().size());
+        Files.setAttribute(directory.resolve("key"), "unix:mode", 0664);
+        assertThrows(CommandException.class, file::live);
+    }
+
+    @Test
     void rotationKeepsGroupAccessAndComments() throws IOException {
         final SealKeyFile file = write("\ufeff# first key\r\n" + ONE + "\r\n");
         final Path path =

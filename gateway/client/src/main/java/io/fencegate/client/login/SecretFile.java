@@ -9,7 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Internal: reads a key or credentials file after checking its permissions. The widest mode is 0640, or 0644 if the
- * environment has {@code FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true}.
+ * environment has {@code FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true}. The group may also write to a file on a
+ * volume that it owns, which is how Kubernetes applies {@code fsGroup}.
  *
  * <p>Thread-safe.
  */
@@ -17,6 +18,9 @@ public final class SecretFile {
     private static final String OVERRIDE = "FENCEGATE_ALLOW_WORLD_READABLE_SECRETS";
     private static final int S_IFMT = 0xF000;
     private static final int S_IFCHR = 0x2000;
+    private static final int SET_GID = 02000;
+    private static final int STICKY = 01000;
+    private static final int GROUP_ALL = 070;
 
     private SecretFile() {}
 
@@ -43,7 +47,8 @@ public final class SecretFile {
 
     private static void checkMode(final Path file, final String content) throws IOException {
         final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
-        final boolean isReadOnlyForOthers = mode.matches("..-.--.--");
+        final boolean isReadOnlyForOthers =
+                mode.matches("..-.--.--") || mode.matches("..-rw-.--") && isInDirectoryOfItsGroup(file);
         if (isReadOnlyForOthers && (mode.endsWith("---") || Boolean.parseBoolean(System.getenv(OVERRIDE)))) {
             return;
         }
@@ -54,6 +59,17 @@ public final class SecretFile {
         throw new IllegalArgumentException("the " + content + " file is accessible to other users: file=" + file
                 + " mode=" + mode + "; run chmod 600 '" + file + "' (640 to let its group read it)"
                 + (isReadOnlyForOthers ? ", or set " + OVERRIDE + "=true" : ""));
+    }
+
+    /** The group can replace any file in such a directory, so it gains nothing from the right to write to one. */
+    private static boolean isInDirectoryOfItsGroup(final Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        final Path directory = file.toRealPath().getParent();
+        final int mode = (int) Files.getAttribute(directory, "unix:mode");
+        return (mode & (SET_GID | STICKY | GROUP_ALL)) == (SET_GID | GROUP_ALL)
+                && Files.getAttribute(directory, "unix:gid").equals(Files.getAttribute(file, "unix:gid"));
     }
 
     private static boolean isCharacterDevice(final Path file) throws IOException {

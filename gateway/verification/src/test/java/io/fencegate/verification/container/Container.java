@@ -49,6 +49,12 @@ public final class Container {
         return this;
     }
 
+    /** Replaces the image's user, like {@code runAsUser}, {@code runAsGroup} and {@code fsGroup}. */
+    public Container user(final long userId, final long groupId, final long otherGroupId) {
+        launch.user(userId, groupId, otherGroupId);
+        return this;
+    }
+
     public Container hostname(final String name) {
         launch.hostname(name);
         return this;

@@ -58,6 +58,54 @@ final class ImageIT {
         }
     }
 
+    /** Nothing but the volume and a {@code noexec} /dev/shm is writable, and no user has an entry in /etc/passwd. */
+    @Test
+    void anyUserServesFromAVolumeOfItsFsGroup() throws Exception {
+        final Path volume = Files.createDirectory(directory.resolve("data"));
+        final String write = "fencegate lock $0 -- sh -c \"echo $0 | fencegate write $0\" && fencegate read by-1000";
+        for (final int user : List.of(1000, 1001)) {
+            final String kubelet = "chgrp -R 3000 . && chmod -R ug+rw . && find . -type d -exec chmod ug+x,g+s {} +";
+            Program.start(directory, "sh", "-c", "cd \"$0\" && " + kubelet, volume.toString())
+                    .succeed();
+            final Container container =
+                    image.container().user(user, 2000, 3000).mount(volume, "/var/lib/fencegate", false);
+            try (Program server = container.start("up", "--nodes", "1", "--set", "journal.segment.length=1m")) {
+                final Program client = container.exec(server.awaitReady(), "sh", "-c", write, "by-" + user);
+                assertContains(client.succeed(), "ACCEPTED resource=by-" + user, "\nby-1000");
+                Container.processOne(server).destroy();
+                server.succeed();
+            }
+        }
+    }
+
+    @Test
+    void aClientOfAnyUserReadsItsSecretAndNeedsNoWritableDirectory() throws Exception {
+        final Path secret = Files.createDirectory(directory.resolve("secret"));
+        final Path login = Files.writeString(secret.resolve("app.login"), "app:a long enough secret\n");
+        Files.setAttribute(login, "unix:gid", 3000);
+        Files.setAttribute(login, "unix:mode", 0440);
+        try (Program server = withVolumes().start("up", "--nodes", "1", "--set", "sequencer.members=127.0.0.1:13110")) {
+            final Container client = image.container()
+                    .user(1000, 2000, 3000)
+                    .networkOf(server.awaitReady())
+                    .mount(secret, "/etc/fencegate/login", true);
+            final Program lock = client.start(
+                    "lock", "a", "--sequencer", "0=127.0.0.1:13110", "--", "cat", "/etc/fencegate/login/app.login");
+
+            assertContains(lock.succeed(), "app:");
+            assertFalse(lock.err().contains("native"), lock::toString);
+        }
+    }
+
+    @Test
+    void containerdGetsTheFullName() throws Exception {
+        final String version = image.config("org.opencontainers.image.version").get(0);
+        assertContains(
+                Program.start(directory, "tar", "-xOf", image.archive().toString(), "index.json")
+                        .succeed(),
+                "\"io.containerd.image.name\":\"docker.io/library/fencegate:" + version + "\"");
+    }
+
     @Test
     void theJvmFollowsTheLimitsOfItsCgroup() throws Exception {
         final Container container = image.container()
