@@ -206,10 +206,19 @@ final class NodeDirectories implements AutoCloseable {
         if (found == null) {
             return createMembership(memberId, members, hasLog, hasArchive);
         }
+        if (found.memberId() == memberId && found.members() != members && members > 1 && isUnused(found, hasLog)) {
+            // It started while the size was set wrongly. A cluster of one would bootstrap, and so stays refused.
+            IoUtil.delete(archive(), true);
+            IoUtil.delete(cluster(), true);
+            return storeMembership(Membership.empty(memberId, members));
+        }
         if (found.memberId() != memberId || found.members() != members) {
             throw new IllegalArgumentException("the directory belongs to another member: directory=" + directory
                     + " is member " + found.memberId() + " of " + found.members() + ", but this node is member "
-                    + memberId + " of " + members + "; check --node, --dir and " + role + ".members");
+                    + memberId + " of " + members + "; check --node, --dir and " + role + ".members"
+                    + (found.members() == members
+                            ? ""
+                            : ". A cluster keeps its size, so list " + found.members() + " again"));
         }
         if (found.state() == DirectoryState.SEEDING && !isRolledBack()) {
             IoUtil.delete(archive(), true);
@@ -222,6 +231,10 @@ final class NodeDirectories implements AutoCloseable {
                     + " from the other members");
         }
         return found;
+    }
+
+    private boolean isUnused(final Membership found, final boolean hasLog) {
+        return found.state() == DirectoryState.EMPTY && !hasLog && !isRolledBack();
     }
 
     private boolean isRolledBack() {

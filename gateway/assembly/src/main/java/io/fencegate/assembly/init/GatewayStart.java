@@ -60,6 +60,9 @@ final class GatewayStart {
      * @throws CommandException if the gateway may not start
      */
     Floor check(final Floor floor, final boolean replaces) {
+        if (first.isMember() && !replaces) {
+            sites.forEach(site -> new MemberFiles(site).requireSameShape());
+        }
         final Optional<Site> interrupted = sites.stream()
                 .filter(site -> replaces && site.isMember() && new MemberFiles(site).isFounding())
                 .findFirst();

@@ -1,10 +1,15 @@
 package io.fencegate.assembly.init;
 
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
 import io.fencegate.assembly.registry.Site;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.DirectoryState;
+import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
@@ -14,6 +19,8 @@ import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.MemberConfig;
+import io.fencegate.storage.PartitionFile;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,6 +52,42 @@ final class MemberFiles {
     /** Returns whether the member has, or has begun, a Raft log. */
     boolean hasLog() {
         return Files.exists(home.resolve("cluster"));
+    }
+
+    /**
+     * Refuses another number of members or partitions than the member has run with. Call it before anything records the
+     * new settings, in the directory or in the registry.
+     *
+     * @throws CommandException USAGE if one differs
+     */
+    void requireSameShape() {
+        final Membership membership;
+        final Partition stored;
+        try {
+            membership = Membership.read(home.resolve("cluster"));
+            stored = site.stored().partition();
+        } catch (final CorruptFileException | UncheckedIOException reportedByTheMember) {
+            return;
+        }
+        if (membership == null || membership.state() != DirectoryState.MEMBER) {
+            return;
+        }
+        final int members = site.configuration().get(Settings.GATEWAY_MEMBERS).size();
+        if (members != 0 && members != membership.members()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a replicated gateway keeps its size: dir=" + home + " members=" + membership.members() + " asked="
+                            + members + "; list " + membership.members() + " in gateway.members again");
+        }
+        // A member also lacks the file until it has checked a copied journal, but it checks in only after that.
+        final boolean isKnown = Files.exists(home.resolve(PartitionFile.NAME))
+                || site.checkIns().read().journalId() != 0;
+        if (isKnown && !stored.equals(site.partition())) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    ScopeMismatchException.of(stored, site.partition(), home.toString())
+                            .getMessage());
+        }
     }
 
     /** Makes the member reseed before it votes. The mark comes first, because the intent lets its check-in pass. */

@@ -57,6 +57,7 @@ final class MemberPreparation implements Preparation.Kind {
     @Override
     public Result prepare(final Floor floor, final Duration wait) {
         final MemberFiles files = new MemberFiles(site);
+        files.requireSameShape();
         if (hasJournal()) {
             if (site.isReadable()) {
                 files.requireFloor(floor);
