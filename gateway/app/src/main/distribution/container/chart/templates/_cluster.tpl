@@ -11,6 +11,9 @@ updateStrategy:
   {{- if .values.maintenance }}
   # The operator chooses which pods stop, and can stop all at once.
   type: OnDelete
+  {{- else if gt (int .values.replicas) 1 }}
+  # With Parallel, a RollingUpdate deletes a healthy pod while another is down. The updater replaces the pods instead.
+  type: OnDelete
   {{- else }}
   type: RollingUpdate
   rollingUpdate: {partition: 0}
@@ -58,7 +61,10 @@ spec:
 {{- end }}
 {{- end }}
 
-{{/* Refuses an upgrade that changes a cluster's size or the number of partitions, unless the pods run no server. */}}
+{{/*
+Refuses an upgrade that changes a cluster's size or the number of partitions, unless the pods run no server. Under
+`helm template`, lookup finds nothing, and the servers refuse the change instead.
+*/}}
 {{- define "fencegate.requireSameShape" -}}
 {{- $installed := lookup "apps/v1" "StatefulSet" .root.Release.Namespace (include "fencegate.name" .) }}
 {{- if and $installed (not .values.maintenance) }}
@@ -73,4 +79,10 @@ annotations:
   {{- range $name, $value := pick .values "replicas" "partitions" }}
   fencegate.io/{{ $name }}: {{ int $value | quote }}
   {{- end }}
+  fencegate.io/values: {{ include "fencegate.valuesDigest" .root | quote }}
+{{- end }}
+
+{{/* Changes with the values and the chart, so that an updater never acts on the StatefulSets of another upgrade. */}}
+{{- define "fencegate.valuesDigest" -}}
+{{ list .Values .Chart.Version .Chart.AppVersion | toJson | sha256sum | trunc 16 }}
 {{- end }}

@@ -5,6 +5,31 @@
 {{- end }}
 {{- end }}
 
+{{/* The user, pull secrets and nodes of a pod. Takes a role. */}}
+{{- define "fencegate.podSettings" -}}
+securityContext:
+  runAsNonRoot: true
+  seccompProfile: {type: RuntimeDefault}
+  # With OnRootMismatch, a new runAsUser could not write to the files of the previous one.
+  fsGroupChangePolicy: Always
+  {{- range $name, $id := .root.Values.podSecurityContext }}
+  {{- if not (kindIs "invalid" $id) }}
+  {{ $name }}: {{ int64 $id }}
+  {{- end }}
+  {{- end }}
+{{- with .root.Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- range $name, $value := pick .values "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{- toYaml (dict $name $value) | nindent 0 }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* A pod template up to its containers. Takes a role. */}}
 {{- define "fencegate.pod" -}}
 {{- $values := .root.Values -}}
@@ -19,27 +44,7 @@ spec:
   # Service links would add variables that start with FENCEGATE_.
   enableServiceLinks: false
   terminationGracePeriodSeconds: 60
-  securityContext:
-    runAsNonRoot: true
-    seccompProfile: {type: RuntimeDefault}
-    # Otherwise the kubelet changes every file of the journal at each start.
-    fsGroupChangePolicy: OnRootMismatch
-    {{- range $name, $id := $values.podSecurityContext }}
-    {{- if not (kindIs "invalid" $id) }}
-    {{ $name }}: {{ int64 $id }}
-    {{- end }}
-    {{- end }}
-  {{- with $values.image.pullSecrets }}
-  imagePullSecrets:
-    {{- range . }}
-    - name: {{ quote . }}
-    {{- end }}
-  {{- end }}
-  {{- range $name, $value := pick .values "nodeSelector" "tolerations" "priorityClassName" }}
-  {{- if $value }}
-  {{- toYaml (dict $name $value) | nindent 2 }}
-  {{- end }}
-  {{- end }}
+  {{- include "fencegate.podSettings" . | nindent 2 }}
   {{- if ne $values.antiAffinity "none" }}
   {{- $term := dict "topologyKey" $values.topologyKey "labelSelector" (dict "matchLabels" (include "fencegate.selector" . | fromYaml)) }}
   affinity:

@@ -99,6 +99,31 @@ final class ChartTest {
     }
 
     @Test
+    void thePrintedCertificateCoversThePrintedHost() throws Exception {
+        final String notes = helm.run("helm install a CHART --namespace n --dry-run=client");
+        final String host = notes.replaceFirst("(?s).*Redis clients connect to ([^:]+):.*", "$1");
+
+        assertEquals("a-proxy.n.svc", host);
+        assertContains(notes.replaceFirst("(?s).*--kubernetes a( [^|]*)\\|.*", "$1"), " " + host + " ");
+    }
+
+    @Test
+    void onlyTheUpdaterReplacesTheMembersOfACluster() throws Exception {
+        final List<Node> objects = render("--set gateway.partitions=2,sequencer.maintenance=true");
+
+        for (final String name : List.of("a-sequencer", "a-gateway-0", "a-gateway-1")) {
+            assertEquals("OnDelete", find(objects, "StatefulSet", name).text("spec.updateStrategy.type"));
+        }
+        final List<String> arguments = find(objects, "Deployment", "a-updater")
+                .at("spec.template.spec.containers.0.args")
+                .texts();
+        assertEquals(List.of("a-gateway-0", "a-gateway-1"), arguments.subList(3, arguments.size()));
+        assertFalse(render("--set sequencer.replicas=1,gateway.replicas=1")
+                .toString()
+                .contains("updater"));
+    }
+
+    @Test
     void settingsArriveAsTheyWereWritten() throws Exception {
         Files.writeString(helm.directory().resolve("values.yaml"), """
                 settings:

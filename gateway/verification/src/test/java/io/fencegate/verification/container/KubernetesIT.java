@@ -2,11 +2,16 @@ package io.fencegate.verification.container;
 
 import static io.fencegate.verification.container.Program.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.testsupport.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +47,7 @@ final class KubernetesIT {
     @Test
     void theDefaultsAreAdmittedAndTheShapeChangesOnlyInMaintenance() throws Exception {
         helm.run("helm install a CHART");
-        awaitPods("a", 8);
+        awaitPods("a", 9);
         final String generations = "kubectl get statefulset/a-sequencer statefulset/a-gateway-0 deployment/a-proxy"
                 + " -o jsonpath={.items[*].metadata.generation}";
         helm.run("helm upgrade a CHART");
@@ -67,6 +72,60 @@ final class KubernetesIT {
         assertEquals("Guaranteed", gateway.text("status.qosClass"));
         assertEquals("2", gateway.text("spec.containers.0.resources.limits.cpu"));
         assertEquals("Always", gateway.text("spec.initContainers.1.restartPolicy"));
+    }
+
+    /** The test is the kubelet: it sets the pods' readiness, and runs the updater with its service account. */
+    @Test
+    void anUpgradeReplacesNoHealthyPodWhileAnotherIsDown() throws Exception {
+        final String values = " --set gateway.replicas=1,proxy.replicas=0";
+        final String sequencers = "c,app.kubernetes.io/component=sequencer";
+        final Path released = Files.createDirectory(helm.directory().resolve("released"));
+        helm.run("tar xzf " + Path.of("released/e52a50a0/chart.tar.gz").toAbsolutePath() + " -C " + released);
+        helm.run("helm install c " + released.resolve("chart") + values);
+        awaitPods(sequencers, 3);
+        setReady(0, false);
+        setReady(1, true);
+        setReady(2, true);
+        final Map<String, String> old = uids(sequencers);
+
+        helm.run("helm upgrade c CHART" + values + ",image.tag=next");
+        final Path state = Files.createDirectory(helm.directory().resolve("state"));
+        try (Program updater = CONTROL_PLANE.startUpdater(helm, "c-updater", state)) {
+            for (final int ordinal : List.of(0, 2, 1)) {
+                final String pod = "c-sequencer-" + ordinal;
+                Await.slowlyUntil(
+                        () -> !uids(sequencers).getOrDefault(pod, old.get(pod)).equals(old.get(pod)),
+                        updater::toString);
+                old.remove(pod);
+                awaitRounds(state, 2);
+                assertTrue(uids(sequencers).entrySet().containsAll(old.entrySet()), updater::toString);
+                assertFalse(Files.exists(state.resolve("updated")), updater::toString);
+                setReady(ordinal, true);
+            }
+            Await.slowlyUntil(() -> Files.exists(state.resolve("updated")), updater::toString);
+        }
+        assertEquals(
+                List.of("fencegate:next", "fencegate:next", "fencegate:next"),
+                pods(sequencers).stream()
+                        .map(pod -> pod.text("spec.containers.0.image"))
+                        .toList());
+    }
+
+    private static void awaitRounds(final Path state, final int rounds) {
+        for (int round = 0; round <= rounds; round++) {
+            Await.slowlyUntil(() -> Files.deleteIfExists(state.resolve("alive")), () -> "a round of the updater");
+        }
+    }
+
+    private static void setReady(final int ordinal, final boolean isReady) throws Exception {
+        helm.run("kubectl patch pod c-sequencer-" + ordinal + " --subresource status --type merge --patch "
+                + "{\"status\":{\"phase\":\"Running\",\"conditions\":[{\"type\":\"Ready\",\"status\":\""
+                + (isReady ? "True" : "False") + "\",\"lastTransitionTime\":\"2020-01-01T00:00:00Z\"}]}}");
+    }
+
+    private static Map<String, String> uids(final String release) throws Exception {
+        return pods(release).stream()
+                .collect(Collectors.toMap(pod -> pod.text("metadata.name"), pod -> pod.text("metadata.uid")));
     }
 
     /** Upgrades the release a and deletes its six gateway pods. Returns the entry points of the new ones. */

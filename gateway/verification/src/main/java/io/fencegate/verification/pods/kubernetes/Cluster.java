@@ -51,6 +51,10 @@ public final class Cluster {
     /** Creates or updates objects. */
     public void apply(final List<Manifest> manifests) {
         for (final Manifest manifest : manifests) {
+            if ("updater".equals(manifest.map("metadata.labels").get("app.kubernetes.io/component"))) {
+                // It needs an API server, so Workload does its work.
+                continue;
+            }
             final String name = manifest.text("metadata.name");
             switch (manifest.text("kind")) {
                 case "Secret" -> node.volumes().addSecret(manifest);

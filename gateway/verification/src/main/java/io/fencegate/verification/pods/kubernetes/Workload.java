@@ -22,9 +22,8 @@ public final class Workload {
         pods = new Pod[manifest.number("spec.replicas", 1)];
         if (isStateful
                 && (!manifest.text("spec.podManagementPolicy").equals("Parallel")
-                        || !manifest.text("spec.updateStrategy.type").equals("RollingUpdate")
-                        || manifest.number("spec.updateStrategy.rollingUpdate.partition", 0) != 0)) {
-            throw Manifest.unsupported("a StatefulSet with ordered starts or without full rolling updates");
+                        || !manifest.text("spec.updateStrategy.type").equals("OnDelete"))) {
+            throw Manifest.unsupported("a StatefulSet with ordered starts, or one that the updater does not roll");
         }
     }
 
@@ -36,7 +35,7 @@ public final class Workload {
         manifest = other;
     }
 
-    /** Creates the missing pods. While all are available, it deletes the outdated one with the highest ordinal. */
+    /** Creates the missing pods. Like the chart's updater, it deletes the last outdated one while all are available. */
     void sync() {
         for (int ordinal = 0; ordinal < pods.length; ordinal++) {
             if ((pods[ordinal] == null || pods[ordinal].isGone()) && !unscheduled.contains(ordinal)) {
