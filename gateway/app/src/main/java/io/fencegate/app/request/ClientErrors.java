@@ -25,6 +25,7 @@ import io.fencegate.client.error.WrongIssuerException;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.fence.IssuerBinding;
 import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
 import java.nio.file.Path;
@@ -273,8 +274,8 @@ public final class ClientErrors {
                         + " list the gateways of all partitions in order, separated by semicolons, in --url, --gateway or"
                         + " client.gateway.channel (a split adds partitions)";
             case STORAGE_FULL ->
-                "the journal is out of disk space; free some and retry; with retention, snapshots, trims and"
-                        + " deletions of kept resources free it too";
+                "the journal is out of disk space, apart from journal.free.floor; free some and retry;"
+                        + " with retention, snapshots, trims and deletions of kept resources free it too";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";
             case HISTORY_CHANGED ->
@@ -289,7 +290,10 @@ public final class ClientErrors {
                 "this principal may not use this resource at the gateway;"
                         + " check its prefix in gateway.credentials.file";
             case RECOVERING -> "the gateway is still recovering its journal; retry later";
-            case OVERLOADED, SESSION_LIMIT -> "the gateway is at capacity; retry later";
+            case OVERLOADED -> "the gateway is at capacity; retry later; if reads are refused, raise gateway.sessions";
+            case SESSION_LIMIT ->
+                "the gateway is at capacity; retry later, or raise gateway.sessions, which also limits the"
+                        + " replays that follow; at most 32 other replays run at once";
             default -> "the gateway refused the request";
         };
         return verdict + ": " + meaning;
@@ -342,7 +346,8 @@ public final class ClientErrors {
         final String meaning = switch (refused.refusal()) {
             case WRONG_CREDENTIALS -> "the sequencer login failed; check the name and secret in the --credentials file";
             case LOGIN_REQUIRED -> "the sequencer requires a login; pass --credentials";
-            case SESSION_LIMIT -> "the sequencer has reached its session limit; retry later";
+            case SESSION_LIMIT ->
+                "the sequencer has reached its session limit; retry later, or raise sequencer.sessions.max";
         };
         final JsonObject details =
                 new JsonObject().put("verdict", refused.refusal().name());
@@ -387,7 +392,8 @@ public final class ClientErrors {
             case MALFORMED ->
                 "the sequencer does not recognise this command;" + " its nodes may be older than this program";
             case TOO_MANY_LEASES, TOO_MANY_WAITERS, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_CLIENTS, TOO_MANY_WATCHES ->
-                "the sequencer has reached a limit; retry later, or raise it with:" + " fencegate sequencer limits";
+                "the sequencer has reached its limit " + LeaseLimit.namesBehind(verdict)
+                        + "; retry later, or raise it with: fencegate sequencer limits";
             case LIMITS_CHANGED -> "the limits changed concurrently; list them and retry";
             case LIMIT_OUT_OF_RANGE -> "the limit is out of range";
             case NOT_ALLOWED ->
@@ -395,7 +401,7 @@ public final class ClientErrors {
                         + " fencegate sequencer access";
             case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
             case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
-            case TOO_MANY_RULES -> "the maximum number of access rules is reached; remove one first";
+            case TOO_MANY_RULES -> "the maximum number of access rules, 1,000, is reached; remove one first";
             default -> "the sequencer refused the request";
         };
         return verdict + ": " + meaning;

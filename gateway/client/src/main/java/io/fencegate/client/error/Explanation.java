@@ -1,5 +1,6 @@
 package io.fencegate.client.error;
 
+import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginRefusal;
@@ -56,15 +57,7 @@ record Explanation(String problem, String advice) {
                 new Explanation(
                         "The request is invalid or unsupported", "Check the arguments and the gateway's version.");
             case RECOVERING -> new Explanation("The gateway is recovering its journal", "Retry later.");
-            case OVERLOADED -> new Explanation("The gateway is overloaded", "Retry later.");
-            case SESSION_LIMIT ->
-                new Explanation("The gateway has reached its session or replay limit", "Retry later.");
-            case TABLE_FULL ->
-                new Explanation(
-                        "The gateway's fence table is full",
-                        "Raise fences.capacity, or fences.names.length if that is set; the gateway's log names the limit."
-                                + " Or delete resources or close writers. fencegate list shows the resources, also"
-                                + " empty ones that are marked as kept.");
+            case OVERLOADED, SESSION_LIMIT, TABLE_FULL, STORAGE_FULL -> ofCapacity(verdict);
             case WRONG_ISSUER ->
                 new Explanation(
                         "The gateway enforces the tokens of another issuer",
@@ -74,11 +67,6 @@ record Explanation(String problem, String advice) {
                         "The resource belongs to another partition than this gateway",
                         "List the gateways of all partitions in order, separated by semicolons, in the address or in"
                                 + " client.gateway.channel, and connect again. A split adds partitions.");
-            case STORAGE_FULL ->
-                new Explanation(
-                        "The gateway's journal is out of space",
-                        "Add disk space, or let retention free some: take snapshots of logs, and trim or delete kept"
-                                + " resources. Then retry.");
             case TOO_LARGE ->
                 new Explanation("The payload or the batch exceeds the gateway's limit", "Split it into smaller ones.");
             case CORRUPT_PAYLOAD ->
@@ -98,6 +86,30 @@ record Explanation(String problem, String advice) {
                         "The principal may not use this resource",
                         "Check its prefix in the gateway's credentials file.");
             default -> ofOffsets(verdict);
+        };
+    }
+
+    private static Explanation ofCapacity(final Verdict verdict) {
+        return switch (verdict) {
+            case OVERLOADED ->
+                new Explanation(
+                        "The gateway is overloaded",
+                        "Retry later. If reads are refused, raise gateway.sessions, which also limits the readers.");
+            case SESSION_LIMIT ->
+                new Explanation(
+                        "The gateway has reached its session or replay limit",
+                        "Retry later, or raise gateway.sessions, which also limits the replays that follow. At most 32 other replays run at once.");
+            case TABLE_FULL ->
+                new Explanation(
+                        "The gateway's fence table is full",
+                        "Raise fences.capacity, or fences.names.length if that is set; the gateway's log names the limit."
+                                + " Or delete resources or close writers. fencegate list shows the resources, also"
+                                + " empty ones that are marked as kept.");
+            default ->
+                new Explanation(
+                        "The gateway's journal is out of space",
+                        "It leaves journal.free.floor unused. Add disk space, or let retention free some: take snapshots of logs, and trim or delete kept"
+                                + " resources. Then retry.");
         };
     }
 
@@ -135,7 +147,7 @@ record Explanation(String problem, String advice) {
             case TOKENS_EXHAUSTED -> new Explanation("The sequencer has no higher token to issue", "");
             case TOO_MANY_LEASES, TOO_MANY_WAITERS, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_CLIENTS, TOO_MANY_WATCHES ->
                 new Explanation(
-                        "The sequencer has reached a limit",
+                        "The sequencer has reached its limit " + LeaseLimit.namesBehind(verdict),
                         "Retry later, or raise it with fencegate sequencer limits.");
             case BAD_SEAL ->
                 new Explanation(
@@ -154,7 +166,8 @@ record Explanation(String problem, String advice) {
                 new Explanation(
                         "Permission denied",
                         "Check the access rules, and that the client ID belongs to this principal.");
-            case TOO_MANY_RULES -> new Explanation("There are too many access rules", "Remove one first.");
+            case TOO_MANY_RULES ->
+                new Explanation("There are too many access rules", "The limit is 1,000. Remove one first.");
             case BAD_RULE -> new Explanation("Invalid access rule", "Check its principal, prefix and rights.");
             case LAST_OPERATOR -> new Explanation("The change would leave no operator", "Add an operator first.");
             case LIMIT_OUT_OF_RANGE ->
@@ -168,7 +181,9 @@ record Explanation(String problem, String advice) {
             case WRONG_CREDENTIALS ->
                 new Explanation("Authentication with the sequencer failed", "Check the name and secret.");
             case LOGIN_REQUIRED -> new Explanation("The sequencer requires a login", "Configure credentials.");
-            case SESSION_LIMIT -> new Explanation("The sequencer has reached its session limit", "Retry later.");
+            case SESSION_LIMIT ->
+                new Explanation(
+                        "The sequencer has reached its session limit", "Retry later, or raise sequencer.sessions.max.");
         };
     }
 }

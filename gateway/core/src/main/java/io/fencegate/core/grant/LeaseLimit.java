@@ -65,6 +65,23 @@ public enum LeaseLimit {
     }
 
     /**
+     * Names the limit that causes a refusal, for a message.
+     *
+     * @param verdict the refusal
+     * @return the limit's label, or two if either may be the cause; empty if no limit causes this verdict
+     */
+    public static String namesBehind(final LeaseVerdict verdict) {
+        return switch (verdict) {
+            case TOO_MANY_LEASES -> LEASES.label;
+            case TOO_MANY_WAITERS -> WAITERS.label;
+            case TOO_MANY_WAITERS_FOR_RESOURCE -> WAITERS_PER_RESOURCE.label;
+            case TOO_MANY_CLIENTS -> CLIENTS.label;
+            case TOO_MANY_WATCHES -> WATCHES.label + " or " + WATCHES_PER_SESSION.label;
+            default -> "";
+        };
+    }
+
+    /**
      * Collects a value for each limit.
      *
      * @param values supplies the value of each limit

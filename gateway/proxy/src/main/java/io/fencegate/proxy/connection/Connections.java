@@ -29,7 +29,9 @@ public final class Connections {
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final Failure OVERLOADED = new Failure(
-            "OVERLOADED", "the proxy has no memory left for requests and replies, so the connection is closed");
+            "OVERLOADED",
+            "the proxy has no memory left for requests and replies, so the connection is closed;"
+                    + " they may use a quarter of its heap, up to 256 MiB");
 
     private final Set<Connection> all = new LinkedHashSet<>();
     private final Set<Connection> refused = new HashSet<>();
