@@ -31,6 +31,10 @@ class HealthTest {
 
     private static final String FENCED_ALERT = "ALERTS{alertname=\"FencegateHolderFenced\",alertstate=\"firing\"}";
 
+    /** A single gateway does not have these. */
+    private static final List<String> MEMBER_METRICS =
+            List.of("fencegate_gateway_members", "fencegate_gateway_members_heard");
+
     @TempDir
     private Path directory;
 
@@ -74,7 +78,9 @@ class HealthTest {
             assertEquals(1, run("write", "orders", "--ticket", ticket).exitCode());
             final String metrics = get("/metrics").body();
             for (final String metric : matches("(fencegate_\\w+)", Files.readString(RULES))) {
-                assertTrue(metrics.contains("# TYPE " + metric + " "), metric + stat.err());
+                assertTrue(
+                        MEMBER_METRICS.contains(metric) || metrics.contains("# TYPE " + metric + " "),
+                        metric + stat.err());
             }
             up.terminate();
             assertEquals(0, up.awaitExit());
@@ -103,6 +109,19 @@ class HealthTest {
             assertEquals(
                     "driver GONE\ngateway GONE\nproxy node0 GONE\nsequencer node0 GONE\n",
                     get("/health").body());
+        }
+    }
+
+    @Test
+    void membersReportTheSizeOfTheirCluster() throws Exception {
+        try (Spawned stat = serveMetrics();
+                Spawned up = start("up", "--nodes=1", "--gateways=3")) {
+            for (final String metric : MEMBER_METRICS) {
+                Await.slowlyUntil(() -> get("/metrics").body().contains(metric + "{name=\"node0\"} 3.0"), () -> metric);
+            }
+            assertTrue(
+                    get("/metrics").body().contains("fencegate_sequencer_members{name=\"node0\"} 1.0"),
+                    up.err() + stat.err());
         }
     }
 

@@ -17,6 +17,7 @@ final class MemberCounters {
             MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID, "positionSnapshot",
             MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID, "snapshotsFailed",
             MaintenanceCounters.LOG_START_TYPE_ID, "positionLogStart",
+            MaintenanceCounters.MEMBERS_TYPE_ID, "members",
             MaintenanceCounters.ACTIVE_MEMBERS_TYPE_ID, "membersHeard",
             MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID, "strangersHeard",
             MaintenanceCounters.ERRORS_TYPE_ID, "errors");

@@ -52,6 +52,12 @@ final class MetricHelp {
             case "turnsLong" -> "Event loop duty cycles longer than 1 ms.";
             case "checkpointsMissed" -> "Checkpoints that could not be written and were postponed.";
             case "replays" -> "Replays in progress.";
+            case "replaysBounded" -> "Replays in progress that do not follow.";
+            case "replaysBoundedMax" -> "Maximum number of replays that do not follow.";
+            case "replaysFollowing" -> "Replays in progress that follow.";
+            case "readers" -> "Clients that are connected to read by offset.";
+            case "readersMax" ->
+                "Maximum number of readers, and of replays that follow: gateway.sessions, at least 32.";
             case "replaysRefused" -> "Replays refused or ended early by the gateway, by verdict.";
             case "clientsRefused" -> "Clients refused before their first request, by verdict.";
             case "leadershipTerm",
@@ -60,6 +66,7 @@ final class MetricHelp {
                     "positionSnapshot",
                     "positionLogStart",
                     "snapshotsFailed",
+                    "members",
                     "membersHeard",
                     "strangersHeard",
                     "errors" -> sequencer(counter);
@@ -94,6 +101,7 @@ final class MetricHelp {
             case "grantsWithheldMs" -> "Time for which a rebuilt sequencer still withholds grants, in milliseconds.";
             case "featureLevel" -> "Feature level of the cluster.";
             case "snapshotsFailed" -> "Snapshots that this node requested as leader and that failed.";
+            case "members" -> "Size of the cluster.";
             case "membersHeard" -> "Cluster members that this node receives messages from, including itself.";
             case "strangersHeard" -> "Membership messages from nodes outside this cluster.";
             case "errors" -> "Errors since this node started, excluding warnings.";

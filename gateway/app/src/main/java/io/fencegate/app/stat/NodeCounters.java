@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
@@ -77,6 +78,7 @@ final class NodeCounters implements CountersFile.Visitor {
             case AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID -> node.put("elections", value);
             case AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID -> node.put("positionCommitted", value);
             case AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID -> node.put("clientTimeouts", value);
+            case MaintenanceCounters.MEMBERS_TYPE_ID -> node.put("members", value);
             default -> {
                 // Counters of the driver and the archive are not reported.
             }

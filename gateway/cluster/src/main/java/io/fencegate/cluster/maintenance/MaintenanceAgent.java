@@ -103,7 +103,8 @@ public final class MaintenanceAgent implements Agent {
         localLog = new LocalLog(node.cluster().toFile(), archive);
         tracker = new ReadinessTracker(node.config());
         snapshots = new SnapshotTracker(node.config().snapshotLength());
-        counters = new MaintenanceCounters(aeron, node.role(), node.memberId());
+        counters = new MaintenanceCounters(
+                aeron, node.role(), node.memberId(), node.endpoints().size());
     }
 
     /** Records that the consensus module is running. Another thread may call this before the agent's thread starts. */

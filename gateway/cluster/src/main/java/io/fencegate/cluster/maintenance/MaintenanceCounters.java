@@ -32,6 +32,9 @@ public final class MaintenanceCounters {
     /** Status messages that did not come from another member of this cluster. */
     public static final int FOREIGN_STATUSES_TYPE_ID = 5223;
 
+    /** The size of the cluster. */
+    public static final int MEMBERS_TYPE_ID = 5226;
+
     /** The offset of the member ID in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
 
@@ -49,7 +52,7 @@ public final class MaintenanceCounters {
     private final Counter foreignStatuses;
     private final Counter errors;
 
-    MaintenanceCounters(final Aeron aeron, final String role, final int memberId) {
+    MaintenanceCounters(final Aeron aeron, final String role, final int memberId, final int members) {
         this.role = role;
         this.aeron = aeron;
         this.memberId = memberId;
@@ -60,6 +63,7 @@ public final class MaintenanceCounters {
         activeMembers = add(ACTIVE_MEMBERS_TYPE_ID, "members heard");
         foreignStatuses = add(FOREIGN_STATUSES_TYPE_ID, "strangers heard");
         errors = add(ERRORS_TYPE_ID, "errors");
+        add(MEMBERS_TYPE_ID, "members").setRelease(members);
     }
 
     void publish(final LogPositions log, final long failures, final int activeMemberCount) {

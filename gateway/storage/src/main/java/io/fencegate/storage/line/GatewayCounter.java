@@ -99,7 +99,17 @@ public enum GatewayCounter {
     NAME_BYTES(5126, "nameBytes", false, "length of the names that cannot be reclaimed"),
 
     /** The limit on the total length of names; for a member, the lowest of its cluster. */
-    NAME_BYTES_MAX(5127, "nameBytesMax", false, "limit on the length of all names");
+    NAME_BYTES_MAX(5127, "nameBytesMax", false, "limit on the length of all names"),
+    /** Replays that do not follow. */
+    REPLAYS_BOUNDED(5128, "replaysBounded", false, "replays that do not follow"),
+    /** The limit on {@link #REPLAYS_BOUNDED}. */
+    REPLAYS_BOUNDED_MAX(5129, "replaysBoundedMax", false, "limit on replays that do not follow"),
+    /** Replays that follow. */
+    REPLAYS_FOLLOWING(5130, "replaysFollowing", false, "replays that follow"),
+    /** Connections for fetches. */
+    READERS(5131, "readers", false, "connections for fetches"),
+    /** The limit on {@link #READERS}, and on {@link #REPLAYS_FOLLOWING}. */
+    READERS_MAX(5132, "readersMax", false, "limit on connections for fetches, and on replays that follow");
 
     static final long LONG_CYCLE_NS = 1_000_000;
 

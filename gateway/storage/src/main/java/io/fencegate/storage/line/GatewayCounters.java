@@ -121,6 +121,17 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
         set(GatewayCounter.REPLAYS, count);
     }
 
+    /** Sets the limits on the kinds of reader. Call it before the replay agent starts. */
+    public void readersMax(final int boundedReplays, final int others) {
+        set(GatewayCounter.REPLAYS_BOUNDED_MAX, boundedReplays);
+        set(GatewayCounter.READERS_MAX, others);
+    }
+
+    /** Sets a gauge of one kind of reader. The replay agent's thread. */
+    public void readers(final GatewayCounter kind, final int count) {
+        set(kind, count);
+    }
+
     /** Counts a replay that was refused or ended early. The replay agent's thread. */
     public void countReplayRefused(final Verdict verdict) {
         count(GatewayCounter.REPLAYS_REFUSED, verdict);

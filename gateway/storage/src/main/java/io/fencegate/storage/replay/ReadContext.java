@@ -2,6 +2,7 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -22,8 +23,8 @@ final class ReadContext implements AutoCloseable {
     final RecordView record = new RecordView();
     final ReplayPublisher replayPublisher = new ReplayPublisher(message);
     final ArrayDeque<Fetch> freeFetches = new ArrayDeque<>();
-    final Quota boundedReplays = new Quota(ReplayAgent.REPLAYS_MAX);
     final Quota parkedFetches = new Quota(PARKED_MAX);
+    final Quota boundedReplays;
     final Quota followingReplays;
     final Quota fetchConnections;
     final ReplaySource source;
@@ -47,8 +48,11 @@ final class ReadContext implements AutoCloseable {
         this.barrier = barrier;
         this.counters = counters;
         this.wakeUps = wakeUps;
-        followingReplays = new Quota(readersMax);
-        fetchConnections = new Quota(readersMax);
+        counters.readersMax(ReplayAgent.REPLAYS_MAX, readersMax);
+        boundedReplays =
+                new Quota(ReplayAgent.REPLAYS_MAX, used -> counters.readers(GatewayCounter.REPLAYS_BOUNDED, used));
+        followingReplays = new Quota(readersMax, used -> counters.readers(GatewayCounter.REPLAYS_FOLLOWING, used));
+        fetchConnections = new Quota(readersMax, used -> counters.readers(GatewayCounter.READERS, used));
         fetchPublisher = new FetchPublisher(source, message);
         listPublisher = new ListPublisher(source.index(), message);
     }

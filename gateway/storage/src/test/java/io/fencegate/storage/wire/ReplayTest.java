@@ -347,6 +347,9 @@ class ReplayTest {
                 oneMore.sendReplay("orders", 0, 0, 0, true);
                 assertEquals("ReplayEnded SESSION_LIMIT", oneMore.reply().brief());
             }
+            assertEquals(ReplayAgent.REPLAYS_MAX, fixture.gateway.counters().get(GatewayCounter.REPLAYS_FOLLOWING));
+            assertEquals(ReplayAgent.REPLAYS_MAX, fixture.gateway.counters().get(GatewayCounter.READERS_MAX));
+            assertEquals(0, fixture.gateway.counters().get(GatewayCounter.REPLAYS_BOUNDED));
             assertEquals(List.of("one", "FOUND"), replay("orders", 0, 0, 0), "followers have their own limit");
             assertEquals("WriteAccepted ACCEPTED", alice.write(0, T1, 2, "two").brief());
             for (final WireClient reader : flood) {
