@@ -2,6 +2,7 @@ package io.fencegate.proxy;
 
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
+import io.fencegate.proxy.metrics.ProxyCounters;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
@@ -31,6 +32,7 @@ final class EventLoop implements AutoCloseable {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Backend backend;
     private final Connections connections;
+    private final ProxyCounters counters;
     private final NanoClock clock;
     private final Consumer<Throwable> onFailure;
     private final PollSchedule schedule;
@@ -42,14 +44,16 @@ final class EventLoop implements AutoCloseable {
     private EventLoop(
             final Backend backend,
             final Connections connections,
+            final ProxyCounters counters,
             final NanoClock clock,
             final Consumer<Throwable> onFailure) {
         this.backend = backend;
         this.connections = connections;
+        this.counters = counters;
         this.clock = clock;
         this.onFailure = onFailure;
         housekeepingNs = clock.nanoTime();
-        unreachableServer = backend.unreachableServer();
+        readBackend();
         schedule = new PollSchedule(backend, housekeepingNs);
     }
 
@@ -57,9 +61,10 @@ final class EventLoop implements AutoCloseable {
     static EventLoop start(
             final Backend backend,
             final Connections connections,
+            final ProxyCounters counters,
             final NanoClock clock,
             final Consumer<Throwable> onFailure) {
-        final EventLoop loop = new EventLoop(backend, connections, clock, onFailure);
+        final EventLoop loop = new EventLoop(backend, connections, counters, clock, onFailure);
         loop.thread.start();
         return loop;
     }
@@ -124,11 +129,16 @@ final class EventLoop implements AutoCloseable {
         final int backendWork = backend.doWork(nowNs);
         clientWork += connections.doWork();
         if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
-            unreachableServer = backend.unreachableServer();
+            readBackend();
             clientWork += connections.checkDeadlines(nowNs);
             housekeepingNs = nowNs;
         }
         waitNs = schedule.idle(clientWork, backendWork, nowNs);
+    }
+
+    private void readBackend() {
+        backend.publish(counters);
+        unreachableServer = backend.unreachableServer();
     }
 
     private void drain() {

@@ -44,7 +44,8 @@ public final class Proxy implements AutoCloseable {
                     config.connections(), config.idleTimeout().toNanos(), memoryMax);
             final Commands commands = new Commands(backend, config.loginRequired(), counters);
             final Connections connections = new Connections(limits, commands, startedTls, counters, clock);
-            startedLoop = EventLoop.start(backend, connections, clock, onFailure);
+            counters.set(ProxyCounter.BUFFERED_BYTES_MAX, memoryMax);
+            startedLoop = EventLoop.start(backend, connections, counters, clock, onFailure);
             address = startedLoop.listen(config.listen());
         } catch (final RuntimeException | Error failure) {
             CloseHelper.quietCloseAll(startedLoop == null ? backend : startedLoop, startedTls);
@@ -84,7 +85,10 @@ public final class Proxy implements AutoCloseable {
         return loop.isRunning();
     }
 
-    /** Returns {@code "sequencer"} or {@code "gateway"} while that server is unreachable, and otherwise null. */
+    /**
+     * Returns {@code "sequencer"} while that is unreachable, {@code "gateway"} while the gateways of all partitions are,
+     * and otherwise null.
+     */
     public String unreachableServer() {
         return loop.unreachableServer();
     }

@@ -1,5 +1,7 @@
 package io.fencegate.proxy.backend;
 
+import io.fencegate.proxy.metrics.ProxyCounters;
+
 /**
  * The proxy's sessions with the sequencer and the gateways. Only the proxy's event loop uses it, and it never blocks.
  */
@@ -16,8 +18,14 @@ public interface Backend extends AutoCloseable {
     /** Returns whether an acquire is queued or a read is blocked. */
     boolean hasWaiters();
 
-    /** Returns {@code "sequencer"} or {@code "gateway"} while that server is unreachable, and otherwise null. */
+    /**
+     * Returns {@code "sequencer"} while that is unreachable, {@code "gateway"} while the gateways of all partitions are,
+     * and otherwise null.
+     */
     String unreachableServer();
+
+    /** Sets the gauges that describe the backend. */
+    default void publish(final ProxyCounters counters) {}
 
     /** Cancels the waits and ends the sessions. It may block for a few seconds. Granted leases run on. */
     @Override

@@ -5,6 +5,8 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.login.Login;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.metrics.ProxyCounters;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -101,6 +103,14 @@ public final class ClientBackend implements Backend {
     @Override
     public String unreachableServer() {
         return monitor.unreachableServer();
+    }
+
+    @Override
+    public void publish(final ProxyCounters counters) {
+        counters.set(ProxyCounter.PARTITIONS, monitor.partitions());
+        counters.set(ProxyCounter.PARTITIONS_UNREACHABLE, monitor.unreachablePartitions());
+        counters.set(ProxyCounter.PRINCIPALS, logins.sessionsInUse());
+        counters.set(ProxyCounter.PRINCIPALS_MAX, context.limits.sessionsMax());
     }
 
     Session ownSession() {

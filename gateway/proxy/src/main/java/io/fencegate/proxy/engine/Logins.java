@@ -201,6 +201,16 @@ final class Logins implements AutoCloseable {
         return null;
     }
 
+    /** Leaves out the idle sessions, which give way to a new principal. */
+    int sessionsInUse() {
+        int count = 0;
+        for (int i = 0; i < accounts.size(); i++) {
+            final Session session = accounts.get(i).session;
+            count += session != null && session.isInUse() ? 1 : 0;
+        }
+        return count;
+    }
+
     int sessionCount() {
         return (int)
                 accounts.stream().filter(account -> account.session != null).count();

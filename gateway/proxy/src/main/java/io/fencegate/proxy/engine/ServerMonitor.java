@@ -10,30 +10,37 @@ import io.fencegate.core.login.LoginRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the proxy's own client connected, to see whether the servers are reachable. A server that refuses it for lack
  * of a login is reachable too, and is asked again only now and then.
  */
 final class ServerMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REFUSED_PAUSE_NS = TimeUnit.SECONDS.toNanos(20);
 
     /** How long a server may take to refuse again after the pause. */
     private static final long REFUSAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final List<Server> servers = new ArrayList<>();
+    /** A start or an election takes less, and is not logged. */
+    private static final long OUTAGE_LOGGED_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** How long a new proxy that reaches one partition waits for the others, before it is ready without them. */
+    private static final long CONNECTING_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final SequencerServer sequencer;
+    private final List<GatewayServer> gateways = new ArrayList<>();
     private long checkedNs = System.nanoTime() - CHECK_INTERVAL_NS;
+    private long reachedNoneNs = System.nanoTime();
+    private boolean hasStarted;
 
     /** The sequencer, or the gateway of one partition. */
     private abstract static class Server {
-        private final String name;
         private long refusedNs = System.nanoTime() - REFUSED_PAUSE_NS - REFUSAL_TIMEOUT_NS;
         private boolean isConnecting;
-
-        Server(final String name) {
-            this.name = name;
-        }
 
         /** Makes the client connect, and returns whether it has. */
         abstract boolean connect();
@@ -60,7 +67,6 @@ final class ServerMonitor {
         private final SequencerLink link;
 
         SequencerServer(final SequencerLink link) {
-            super("sequencer");
             this.link = link;
         }
 
@@ -87,10 +93,24 @@ final class ServerMonitor {
 
     private static final class GatewayServer extends Server {
         private final GatewayLink link;
+        private long reachedNs = System.nanoTime();
+        private boolean isOutageLogged;
 
         GatewayServer(final GatewayLink link) {
-            super("gateway");
             this.link = link;
+        }
+
+        void logChange(final int partition, final int partitions, final long realNs) {
+            if (isReachable(realNs)) {
+                reachedNs = realNs;
+                if (isOutageLogged) {
+                    isOutageLogged = false;
+                    LOG.info("the proxy reaches a partition again: partition={}/{}", partition, partitions);
+                }
+            } else if (!isOutageLogged && realNs - reachedNs >= OUTAGE_LOGGED_NS) {
+                isOutageLogged = true;
+                LOG.warn("the proxy cannot reach a partition: partition={}/{}", partition, partitions);
+            }
         }
 
         @Override
@@ -115,25 +135,48 @@ final class ServerMonitor {
     }
 
     ServerMonitor(final FencegateClient client) {
-        servers.add(new SequencerServer(client.leaseCalls().link()));
-        client.gatewayLinks().forEach(link -> servers.add(new GatewayServer(link)));
+        sequencer = new SequencerServer(client.leaseCalls().link());
+        client.gatewayLinks().forEach(link -> gateways.add(new GatewayServer(link)));
     }
 
     void poll(final long realNs) {
-        if (realNs - checkedNs >= CHECK_INTERVAL_NS) {
-            checkedNs = realNs;
-            servers.forEach(server -> server.check(realNs));
+        if (realNs - checkedNs < CHECK_INTERVAL_NS) {
+            return;
+        }
+        checkedNs = realNs;
+        sequencer.check(realNs);
+        for (int partition = 0; partition < gateways.size(); partition++) {
+            gateways.get(partition).check(realNs);
+            if (gateways.size() > 1) {
+                gateways.get(partition).logChange(partition, gateways.size(), realNs);
+            }
+        }
+        if (!hasStarted) {
+            final int unreachable = unreachablePartitions();
+            reachedNoneNs = unreachable == partitions() ? realNs : reachedNoneNs;
+            hasStarted = unreachable == 0 || realNs - reachedNoneNs >= CONNECTING_NS;
         }
     }
 
-    /** Returns the kind of the first server that is unreachable, or null. */
+    /** Returns the kind of server without which the proxy can serve no name, or null. */
     String unreachableServer() {
-        final long realNs = System.nanoTime();
-        for (final Server server : servers) {
-            if (!server.isReachable(realNs)) {
-                return server.name;
-            }
+        if (!sequencer.isReachable(System.nanoTime())) {
+            return "sequencer";
         }
-        return null;
+        final int tolerated = hasStarted ? partitions() - 1 : 0;
+        return unreachablePartitions() > tolerated ? "gateway" : null;
+    }
+
+    int partitions() {
+        return gateways.size();
+    }
+
+    int unreachablePartitions() {
+        final long realNs = System.nanoTime();
+        int count = 0;
+        for (int partition = 0; partition < gateways.size(); partition++) {
+            count += gateways.get(partition).isReachable(realNs) ? 0 : 1;
+        }
+        return count;
     }
 }

@@ -18,7 +18,12 @@ public enum ProxyCounter {
     TLS_HANDSHAKE_FAILURES(false, "TLS handshakes that failed."),
     TLS_RELOADS(false, "Changes of the TLS files that took effect."),
     TLS_RELOAD_FAILURES(false, "Changes of the TLS files that were ignored as invalid."),
-    TLS_CERTIFICATE_EXPIRY_SECONDS(true, "Unix time at which the certificate expires; 0 without TLS.");
+    TLS_CERTIFICATE_EXPIRY_SECONDS(true, "Unix time at which the certificate expires; 0 without TLS."),
+    PARTITIONS(true, "Partitions that the proxy is configured with."),
+    PARTITIONS_UNREACHABLE(true, "Partitions whose gateway the proxy cannot reach."),
+    PRINCIPALS(true, "Logged-in principals whose sessions are in use."),
+    PRINCIPALS_MAX(true, "Maximum number of logged-in principals."),
+    BUFFERED_BYTES_MAX(true, "Limit on the memory that holds requests and unsent replies.");
 
     private final boolean isGauge;
     private final String help;

@@ -13,6 +13,8 @@ import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -107,7 +109,20 @@ class SecuredBackendTest {
         assertEquals("NOT_ALLOWED", bob.get(name).verdict());
         logIn(backend, "alice");
         assertEquals(2, backend.loginCount());
-        assertEquals("gateway", backend.unreachableServer());
+    }
+
+    @Test
+    void staysReadyWithOnePartitionAndCountsTheOther() {
+        final ClientBackend backend = start(2, SECOND_NS, SECOND_NS);
+        logIn(backend, "alice");
+        backends.runUntil(() -> backend.unreachableServer() == null);
+
+        final ProxyCounters counters = new ProxyCounters();
+        backend.publish(counters);
+        assertEquals(2, counters.get(ProxyCounter.PARTITIONS));
+        assertEquals(1, counters.get(ProxyCounter.PARTITIONS_UNREACHABLE));
+        assertEquals(1, counters.get(ProxyCounter.PRINCIPALS));
+        assertEquals(2, counters.get(ProxyCounter.PRINCIPALS_MAX));
     }
 
     @Test
