@@ -69,3 +69,78 @@ groups:
         expr: increase(fencegate_sequencer_elections_total[10m]) > 3
         labels: {severity: warning}
         annotations: {summary: "A cluster keeps changing its leader."}
+      - alert: FencegateMemberMissing
+        expr: >-
+          fencegate_sequencer_members_heard < fencegate_sequencer_members
+          or fencegate_gateway_members_heard < fencegate_gateway_members
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "A node or member does not hear all others of its cluster."}
+      - alert: FencegateServerVanished
+        expr: >-
+          (group by (job, namespace, pod) (last_over_time(fencegate_sequencer_up[1d])) unless group by (job, namespace, pod) (fencegate_sequencer_up))
+          or (group by (job, namespace, pod) (last_over_time(fencegate_gateway_up[1d])) unless group by (job, namespace, pod) (fencegate_gateway_up))
+          or (group by (job, namespace) (last_over_time(fencegate_proxy_up[1d])) unless group by (job, namespace) (fencegate_proxy_up))
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "A server that was scraped within the last day has no metrics."}
+      - alert: FencegatePartitionUnreachable
+        expr: fencegate_proxy_partitions_unreachable > 0 and fencegate_proxy_partitions > 1
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A proxy cannot reach a partition."}
+      - alert: FencegateTableNearlyFull
+        expr: >-
+          fencegate_gateway_fences >= 0.8 * (fencegate_gateway_fences_max > 0)
+          or fencegate_gateway_name_bytes >= 0.8 * (fencegate_gateway_name_bytes_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The fence table is 80 % full."}
+      - alert: FencegateGatewaySessionsNearLimit
+        expr: >-
+          fencegate_gateway_sessions >= 0.8 * (fencegate_gateway_sessions_max > 0)
+          or fencegate_gateway_readers >= 0.8 * (fencegate_gateway_readers_max > 0)
+          or fencegate_gateway_replays_following >= 0.8 * (fencegate_gateway_readers_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Sessions, readers or following replays use 80 % of gateway.sessions."}
+      - alert: FencegateReplaysNearLimit
+        expr: fencegate_gateway_replays_bounded >= 0.8 * (fencegate_gateway_replays_bounded_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Replays that do not follow use 80 % of their limit."}
+      - alert: FencegateSequencerNearLimit
+        expr: >-
+          fencegate_sequencer_leases / ignoring (limit) group_right fencegate_sequencer_limits{limit="leases"} >= 0.8
+          or fencegate_sequencer_waiters / ignoring (limit) group_right fencegate_sequencer_limits{limit="waiters"} >= 0.8
+          or fencegate_sequencer_clients / ignoring (limit) group_right fencegate_sequencer_limits{limit="clients"} >= 0.8
+          or fencegate_sequencer_watches / ignoring (limit) group_right fencegate_sequencer_limits{limit="watches"} >= 0.8
+          or fencegate_sequencer_sessions / ignoring (limit) group_right fencegate_sequencer_limits{limit="sessions"} >= 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The sequencer uses 80 % of its limit {{ $labels.limit }}."}
+      - alert: FencegateSequencerLimitReached
+        expr: increase(fencegate_sequencer_refusals_total{verdict=~"TOO_MANY_.*"}[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The sequencer refused a command with {{ $labels.verdict }}."}
+      - alert: FencegateProxyConnectionsNearLimit
+        expr: fencegate_proxy_connections >= 0.8 * (fencegate_proxy_connections_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A proxy uses 80 % of proxy.connections."}
+      - alert: FencegateProxyNearLimit
+        expr: >-
+          fencegate_proxy_principals >= 0.8 * (fencegate_proxy_principals_max > 0)
+          or fencegate_proxy_buffered_bytes >= 0.8 * (fencegate_proxy_buffered_bytes_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A proxy uses 80 % of its principals or buffers."}
+      - alert: FencegateDiskNearlyFull
+        expr: >-
+          fencegate_gateway_disk_free_bytes < 0.1 * fencegate_gateway_disk_bytes
+          or fencegate_gateway_disk_free_bytes < clamp_max(0.5 * fencegate_gateway_disk_bytes, 2 * 2^30)
+          or fencegate_sequencer_disk_free_bytes < 0.1 * fencegate_sequencer_disk_bytes
+          or fencegate_sequencer_disk_free_bytes < clamp_max(0.5 * fencegate_sequencer_disk_bytes, 2 * 2^30)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A disk has less than 10 % free, or less than 2 GiB and half."}
