@@ -1,5 +1,10 @@
 # docs/kubernetes.md explains how to install and operate this chart.
 
+# roles: sequencer nodes, gateway members and proxies run in separate pods.
+# server: each pod runs `fencegate server`. The values under "gateway" describe these pods, and each has a proxy unless
+# proxy.replicas is 0. Fixed after the install.
+mode: roles
+
 image:
   # Where you pushed the image that container/build-image or the Dockerfile built.
   repository: fencegate

@@ -1,7 +1,12 @@
 {{/*
-Most templates take a "role": a dict with root (the chart's context), name (sequencer, gateway or proxy), values (that
-role's values), and for one gateway its partition.
+Most templates take a "role": a dict with root (the chart's context), name (sequencer, gateway, proxy or server), values
+(that role's values), and for one gateway its partition.
 */}}
+
+{{/* Not empty in the mode "server". Takes the chart's context. An upgrade with --reuse-values may have no mode. */}}
+{{- define "fencegate.isServer" -}}
+{{- if eq (toString .Values.mode) "server" }}true{{ end }}
+{{- end }}
 
 {{/* The name of a role's workload. */}}
 {{- define "fencegate.name" -}}

@@ -2,6 +2,7 @@
 {{- define "fencegate.secrets" -}}
 {{- if eq .name "proxy" }}{{ if .values.tls.enabled }}tls{{ end }}
 {{- else }}seal{{ if .root.Values.logins.enabled }} credentials logins{{ end }}
+{{- if and (eq .name "server") .root.Values.proxy.replicas .root.Values.proxy.tls.enabled }} tls{{ end }}
 {{- end }}
 {{- end }}
 
@@ -122,6 +123,13 @@ readinessProbe:
   periodSeconds: 2
   timeoutSeconds: 5
   failureThreshold: 3
+{{- end }}
+
+{{- define "fencegate.drain" -}}
+lifecycle:
+  # New connections arrive until every node has removed this pod from the proxy's Service.
+  preStop:
+    exec: {command: [sleep, "5"]}
 {{- end }}
 
 {{/* The command of a pod in maintenance. Process 1 ignores a signal for which it has no handler. */}}

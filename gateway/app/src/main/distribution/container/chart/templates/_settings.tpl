@@ -3,32 +3,41 @@
 {{- $values := .root.Values }}
 {{- $listen := include "fencegate.listenHost" .root }}
 metrics.listen: "{{ $listen }}:{{ (.container).metricsPort | default 9464 }}"
+{{- if ne .name "server" }}
 client.sequencer.endpoints: {{ include "fencegate.sequencerEndpoints" .root | quote }}
 client.gateway.channel: {{ include "fencegate.gatewayChannel" .root | quote }}
-{{- if eq .name "proxy" }}
+{{- end }}
+{{- if or (eq .name "proxy") (and (eq .name "server") $values.proxy.replicas) }}
 proxy.listen: "{{ $listen }}:7379"
 proxy.login.required: {{ $values.logins.enabled }}
-proxy.insecure: {{ .values.insecure }}
-{{- if .values.tls.enabled }}
+proxy.insecure: {{ $values.proxy.insecure }}
+{{- if $values.proxy.tls.enabled }}
 proxy.tls.certificate: /etc/fencegate/tls/tls.crt
 proxy.tls.key: /etc/fencegate/tls/tls.key
-{{- if .values.tls.clientCertificates }}
+{{- if $values.proxy.tls.clientCertificates }}
 proxy.tls.client.ca: /etc/fencegate/tls/ca.crt
 {{- end }}
 {{- end }}
-{{- else }}
+{{- end }}
+{{- if ne .name "proxy" }}
 {{- $hosts := splitList " " (include "fencegate.hosts" .) }}
 bind.address: {{ $values.bindAddress | quote }}
 seal.key.file: /etc/fencegate/seal/seal.key
 {{- if $values.logins.enabled }}
-{{ .name }}.credentials.file: /etc/fencegate/credentials/credentials
 client.credentials.file: /etc/fencegate/logins/operator.login
-{{- end }}
-{{- if eq .name "sequencer" }}
-sequencer.members: {{ join ":13110," $hosts }}:13110
-{{- if $values.logins.enabled }}
+{{- if ne .name "gateway" }}
+sequencer.credentials.file: /etc/fencegate/credentials/credentials
 sequencer.operator: {{ $values.logins.operator | quote }}
 {{- end }}
+{{- if ne .name "sequencer" }}
+gateway.credentials.file: /etc/fencegate/credentials/credentials
+{{- end }}
+{{- end }}
+{{- if eq .name "server" }}
+cluster.members: {{ join "," $hosts }}
+journal.durability: replicated
+{{- else if eq .name "sequencer" }}
+sequencer.members: {{ join ":13110," $hosts }}:13110
 {{- else }}
 gateway.partition: {{ .partition }}/{{ int .values.partitions }}
 {{- if eq (len $hosts) 1 }}
@@ -63,6 +72,10 @@ journal.durability: replicated
 {{- define "fencegate.env" -}}
 {{- $settings := dict }}
 {{- include "fencegate.flatten" (dict "from" .root.Values.settings "into" $settings "prefix" "") }}
+{{- if eq .name "server" }}
+{{- include "fencegate.flatten" (dict "from" .root.Values.sequencer.settings "into" $settings "prefix" "") }}
+{{- include "fencegate.flatten" (dict "from" .root.Values.proxy.settings "into" $settings "prefix" "") }}
+{{- end }}
 {{- include "fencegate.flatten" (dict "from" .values.settings "into" $settings "prefix" "") }}
 {{- $derived := include "fencegate.derivedSettings" . | fromYaml }}
 {{- range $name, $_ := $settings }}

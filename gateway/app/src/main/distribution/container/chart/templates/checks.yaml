@@ -19,6 +19,22 @@
 {{- fail (printf "image.repository is %s; put the tag in image.tag, and a digest in image.digest" $values.image.repository) }}
 {{- end }}
 
+{{- $isServer := include "fencegate.isServer" . }}
+{{- if $isServer }}
+{{- if or (eq (int $values.gateway.replicas) 1) (gt (int $values.gateway.partitions) 1) $values.gateway.pinnedCores }}
+{{- fail "mode=server needs gateway.replicas=3 or 5, one partition and no gateway.pinnedCores; use mode=roles" }}
+{{- end }}
+{{- if $values.sequencer.maintenance }}
+{{- fail "with mode=server, set gateway.maintenance instead of sequencer.maintenance" }}
+{{- end }}
+{{- end }}
+
+{{- /* The other mode's pods have other volumes. They would start empty, and grant tokens that were granted before. */}}
+{{- $claim := printf "data-%s-%s-0" .Release.Name (ternary "server" "sequencer" (empty $isServer)) }}
+{{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim }}
+{{- fail (printf "the claim %s holds this release's data, so mode must stay %s; for a new deployment, use another release name" $claim (ternary "server" "roles" (empty $isServer))) }}
+{{- end }}
+
 {{- define "fencegate.mebibytes" }}
 {{- $units := dict "Mi" 1 "Gi" 1024 "Ti" 1048576 "M" 0.953674 "G" 953.674 "T" 953674 }}
 {{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]+$" .)) | int }}

@@ -1,3 +1,4 @@
+{{- if not (include "fencegate.isServer" .) }}
 {{- $values := .Values.gateway }}
 {{- $isSingle := eq (int $values.replicas) 1 }}
 {{- $options := ternary "--dir, /var/lib/fencegate" "--node, hostname, --dir, /var/lib/fencegate" $isSingle }}
@@ -54,4 +55,5 @@ spec:
           {{- end }}
           {{- $container | nindent 10 }}
 {{- include "fencegate.disruptionBudget" $role }}
+{{- end }}
 {{- end }}

@@ -1,5 +1,6 @@
 {{- $values := .Values.proxy }}
 {{- if $values.replicas }}
+{{- $isServer := include "fencegate.isServer" . }}
 {{- $role := dict "root" . "name" "proxy" "values" $values -}}
 apiVersion: v1
 kind: Service
@@ -10,9 +11,10 @@ metadata:
   {{- end }}
 spec:
   type: {{ $values.service.type }}
-  selector: {{- include "fencegate.selector" $role | nindent 4 }}
+  selector: {{- include "fencegate.selector" (dict "root" . "name" (ternary "proxy" "server" (empty $isServer))) | nindent 4 }}
   ports:
     - {name: redis, port: {{ int $values.service.port }}, targetPort: redis}
+{{- if not $isServer }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -31,11 +33,9 @@ spec:
           ports:
             - {name: metrics, containerPort: 9464}
             - {name: redis, containerPort: 7379}
-          lifecycle:
-            # New connections arrive until every node has removed this pod from the Service.
-            preStop:
-              exec: {command: [sleep, "5"]}
+          {{- include "fencegate.drain" . | nindent 10 }}
           {{- include "fencegate.probes" 9464 | nindent 10 }}
           {{- include "fencegate.container" $role | nindent 10 }}
 {{- include "fencegate.disruptionBudget" $role }}
+{{- end }}
 {{- end }}

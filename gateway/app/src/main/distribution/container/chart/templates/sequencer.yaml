@@ -1,3 +1,4 @@
+{{- if not (include "fencegate.isServer" .) }}
 {{- $role := dict "root" . "name" "sequencer" "values" .Values.sequencer -}}
 {{ include "fencegate.headlessService" $role }}
 ---
@@ -23,3 +24,4 @@ spec:
           {{- end }}
           {{- include "fencegate.container" $role | nindent 10 }}
 {{- include "fencegate.disruptionBudget" $role }}
+{{- end }}

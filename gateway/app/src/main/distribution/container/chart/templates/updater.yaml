@@ -5,6 +5,9 @@
 {{- range $partition := until (int .Values.gateway.partitions) }}
 {{- $roles = append $roles (dict "root" $ "name" "gateway" "values" $.Values.gateway "partition" $partition) }}
 {{- end }}
+{{- if include "fencegate.isServer" . }}
+{{- $roles = list (dict "root" . "name" "server" "values" .Values.gateway) }}
+{{- end }}
 {{- range $role := $roles }}
 {{- if and (gt (int $role.values.replicas) 1) (not $role.values.maintenance) }}
 {{- $sets = append $sets (include "fencegate.name" $role) }}
@@ -16,7 +19,7 @@
 
 {{- if $sets }}
 {{- /* It runs where the sequencer may run. */}}
-{{- $role := dict "root" . "name" "updater" "values" .Values.sequencer }}
+{{- $role := dict "root" . "name" "updater" "values" (first $roles).values }}
 {{- $name := include "fencegate.name" $role -}}
 apiVersion: v1
 kind: ServiceAccount

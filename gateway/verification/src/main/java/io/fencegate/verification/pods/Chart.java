@@ -1,5 +1,9 @@
 package io.fencegate.verification.pods;
 
+import io.fencegate.assembly.config.ClusterSettings;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.EnvironmentSettings;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.container.ContainerLaunch;
 import io.fencegate.verification.container.OciImage;
 import io.fencegate.verification.harness.Shell;
@@ -14,19 +18,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What an operator gives to Kubernetes.
  *
  * @param secrets the output of the image's {@code create-secrets}
  * @param manifests the output of {@code helm template}
+ * @param serverManifests the same with {@code mode=server}
  */
-record Chart(List<Manifest> secrets, List<Manifest> manifests) {
+record Chart(List<Manifest> secrets, List<Manifest> manifests, List<Manifest> serverManifests) {
     /** The name of the Helm release. */
     static final String NAME = "fg";
 
     static final String SEQUENCER = NAME + "-sequencer";
     static final String GATEWAY = NAME + "-gateway-0";
+    static final String SERVER = NAME + "-server";
     static final String PROXY = NAME + "-proxy";
 
     /** The value of {@code sequencer.log.budget}. It is two of the shortest log segments. */
@@ -74,27 +82,30 @@ record Chart(List<Manifest> secrets, List<Manifest> manifests) {
                     checkout.resolve(OciImage.SOURCES).resolve("chart").toString();
             final List<String> helm =
                     List.of("helm", "template", NAME, chart, "--namespace=" + Cluster.NAMESPACE, "--values=" + values);
+            final List<String> helmForServers = new ArrayList<>(helm);
+            helmForServers.add("--set=mode=server");
             final List<String> createSecrets = new ContainerLaunch(image)
                     .entrypoint(List.of("create-secrets"))
                     .command(List.of("--kubernetes", NAME));
             return new Chart(
                     outputOf(createSecrets, directory.resolve("secrets.yaml")),
-                    outputOf(helm, directory.resolve("manifests.yaml")));
+                    outputOf(helm, directory.resolve("manifests.yaml")),
+                    outputOf(helmForServers, directory.resolve("server-manifests.yaml")));
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    /** Returns an environment variable of the proxy. */
-    String proxyVariable(final String name) {
-        return manifests.stream()
-                .filter(manifest -> manifest.text("metadata.name").equals(PROXY))
-                .flatMap(manifest -> manifest.list("spec.template.spec.containers").stream())
-                .flatMap(container -> container.list("env").stream())
-                .filter(variable -> variable.text("name").equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the chart's proxy has no variable " + name))
-                .text("value");
+    /** Returns the settings of the containers that run the proxy, in one of the two modes. */
+    Configuration proxySettings(final boolean isServer) {
+        final Map<String, String> variables = (isServer ? serverManifests : manifests)
+                .stream()
+                        .filter(manifest -> manifest.text("metadata.name").equals(isServer ? SERVER : PROXY))
+                        .flatMap(manifest -> manifest.list("spec.template.spec.containers").stream())
+                        .flatMap(container -> container.list("env").stream())
+                        .collect(Collectors.toMap(
+                                variable -> variable.text("name"), variable -> variable.text("value")));
+        return ClusterSettings.apply(Configuration.of(Settings.own(), new EnvironmentSettings(variables).sources()));
     }
 
     private static List<Manifest> outputOf(final List<String> command, final Path file) throws IOException {

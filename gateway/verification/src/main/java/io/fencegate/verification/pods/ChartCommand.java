@@ -44,7 +44,8 @@ public final class ChartCommand extends IsolatedCommand {
             names = "--only",
             paramLabel = "STEP",
             split = ",",
-            description = "Take only these steps: install, lose-member, lose-node, node-down, kill-all, upgrade.")
+            description =
+                    "Take only these steps: install, lose-member, lose-node, node-down, kill-all, upgrade, server.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -144,14 +145,20 @@ public final class ChartCommand extends IsolatedCommand {
     /** Returns the steps of each deployment. */
     private static List<List<Step>> deploymentsOf(final Set<Step> steps) {
         final List<Step> installed = Stream.concat(Stream.of(Step.INSTALL), steps.stream())
-                .filter(step -> step != Step.UPGRADE)
+                .filter(step -> step != Step.UPGRADE && step != Step.SERVER)
                 .distinct()
                 .toList();
-        if (!steps.contains(Step.UPGRADE)) {
-            return List.of(installed);
+        final List<List<Step>> deployments = new ArrayList<>();
+        if (steps.stream().anyMatch(installed::contains)) {
+            deployments.add(installed);
         }
-        // The earlier release did not register its journal, which must not make an empty volume pass for a new one.
-        final List<Step> upgraded = List.of(Step.UPGRADE, Step.LOSE_MEMBER);
-        return steps.size() == 1 ? List.of(upgraded) : List.of(installed, upgraded);
+        if (steps.contains(Step.UPGRADE)) {
+            // The earlier release did not register its journal, which must not make an empty volume pass for a new one.
+            deployments.add(List.of(Step.UPGRADE, Step.LOSE_MEMBER));
+        }
+        if (steps.contains(Step.SERVER)) {
+            deployments.add(List.of(Step.SERVER, Step.LOSE_MEMBER, Step.KILL_ALL));
+        }
+        return deployments;
     }
 }

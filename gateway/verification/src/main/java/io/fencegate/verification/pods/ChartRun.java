@@ -75,7 +75,7 @@ final class ChartRun {
         supervisor.whileWaiting(cluster::sync);
     }
 
-    /** Runs steps, of which the first is the install or the upgrade, until one fails. Returns the violations. */
+    /** Runs steps, of which the first installs the deployment, until one fails. Returns the violations. */
     List<String> run(final List<Step> steps) {
         String stage = "start";
         try {
@@ -87,6 +87,8 @@ final class ChartRun {
                 context.terminal()
                         .printNotice(step + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
             }
+            stage = "status";
+            exec("fencegate status");
             stage = "shutdown";
             load.workload().finish();
             stopAll();
@@ -115,12 +117,16 @@ final class ChartRun {
                 install(context.chart().manifests(), ALLOW);
                 load.startProxyClients(context.random());
             }
+            case SERVER -> {
+                installServers();
+                load.startProxyClients(context.random());
+            }
             case LOSE_MEMBER -> {
                 load.workload().beforeDestroying("member0", journal(0));
                 loseWithVolume(gateway, 0);
             }
-            case LOSE_NODE -> loseWithVolume(sequencer, leaderOf(sequencer));
-            case NODE_DOWN -> keepNodeDown((leaderOf(sequencer) + 1) % sequencer.size());
+            case LOSE_NODE -> loseWithVolume(sequencer, leaderOf(sequencer, "sequencer"));
+            case NODE_DOWN -> keepNodeDown((leaderOf(sequencer, "sequencer") + 1) % sequencer.size());
             case KILL_ALL -> cluster.pods().forEach(Pod::kill);
             default -> {
                 install(
@@ -140,14 +146,43 @@ final class ChartRun {
         cluster.apply(manifests);
         sequencer = cluster.workload(Chart.SEQUENCER);
         gateway = cluster.workload(Chart.GATEWAY);
+        startLoad(grantRights);
+    }
+
+    private void installServers() {
+        cluster.apply(context.chart().secrets());
+        cluster.apply(context.chart().serverManifests());
+        sequencer = cluster.workload(Chart.SERVER);
+        gateway = sequencer;
+        scrapeUntil(
+                "the first pod to wait for the creation",
+                () -> !sequencer.pods().isEmpty()
+                        && !sequencer.pod(0).get("metrics", "/health/live").isEmpty());
+        exec("fencegate server create");
+        startLoad(ALLOW);
+    }
+
+    private void startLoad(final String grantRights) {
         final SupervisedServer driver =
                 deployment.server("driver", "driver", "--dir", deployment.root().resolve("driver"));
         supervisor.start(List.of(driver));
         awaitRollout();
-        final List<String> exec = sequencer.pod(0).exec("sh", "-c", grantRights);
-        deployment.finish(deployment.startProgram("exec", grantRights, exec)).requireSuccess();
-        load = new Load(cluster, supervisor, context.chart(), driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
+        exec(grantRights);
+        load = new Load(
+                cluster,
+                supervisor,
+                context.chart().proxySettings(isServer()),
+                driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY));
         load.startJavaClients();
+    }
+
+    private void exec(final String script) {
+        final List<String> command = sequencer.pod(0).exec("sh", "-c", script);
+        deployment.finish(deployment.startProgram("exec", script, command)).requireSuccess();
+    }
+
+    private boolean isServer() {
+        return gateway == sequencer;
     }
 
     /** The others must serve without it. */
@@ -209,9 +244,11 @@ final class ChartRun {
     /** The gateway's leader stops after its followers, so that no election adds to some of the journals only. */
     private void stopAll() {
         cluster.freeze();
-        stop(cluster.workload(Chart.PROXY).pods());
+        if (!isServer()) {
+            stop(cluster.workload(Chart.PROXY).pods());
+        }
         awaitCaughtUp(gateway, Metrics.JOURNAL_POSITION);
-        final Pod leader = gateway.pod(leaderOf(gateway));
+        final Pod leader = gateway.pod(leaderOf(gateway, "gateway"));
         stop(gateway.pods().stream().filter(pod -> pod != leader).toList());
         stop(cluster.pods());
     }
@@ -221,11 +258,11 @@ final class ChartRun {
         supervisor.await("pods to stop", () -> pods.stream().allMatch(Pod::isGone));
     }
 
-    private int leaderOf(final Workload workload) {
+    private int leaderOf(final Workload workload, final String role) {
         final int[] leader = {-1};
         scrapeUntil("a leader", () -> {
             leader[0] = IntStream.range(0, workload.size())
-                    .filter(ordinal -> Metrics.of(workload.pod(ordinal)).leads())
+                    .filter(ordinal -> Metrics.of(workload.pod(ordinal)).leads(role))
                     .findFirst()
                     .orElse(-1);
             return leader[0] >= 0;

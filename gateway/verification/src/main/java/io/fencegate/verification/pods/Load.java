@@ -1,5 +1,7 @@
 package io.fencegate.verification.pods;
 
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.ResultLine;
@@ -31,15 +33,15 @@ final class Load implements AutoCloseable {
     private boolean usesProxy;
 
     /** Starts no client yet. */
-    Load(final Cluster cluster, final Supervisor supervisor, final Chart chart, final String aeronDirectory) {
+    Load(final Cluster cluster, final Supervisor supervisor, final Configuration proxy, final String aeronDirectory) {
         this.supervisor = supervisor;
         final String secret = new String(
                         cluster.secret(Chart.NAME + "-logins", PRINCIPAL + ".login"), StandardCharsets.UTF_8)
                 .strip()
                 .substring(PRINCIPAL.length() + 1);
         config = ClientConfig.of(aeronDirectory)
-                .withSequencer(chart.proxyVariable("FENCEGATE_CLIENT_SEQUENCER_ENDPOINTS"), Network.clientEgress())
-                .withGateway(chart.proxyVariable("FENCEGATE_CLIENT_GATEWAY_CHANNEL"))
+                .withSequencer(proxy.text(Settings.CLIENT_SEQUENCER_ENDPOINTS), Network.clientEgress())
+                .withGateway(proxy.text(Settings.CLIENT_GATEWAY_CHANNEL))
                 .withCredentials(PRINCIPAL, secret);
         tunnel = new ProxyTunnel(cluster.secret(Chart.NAME + "-tls", "tls.crt"), Chart.PROXY, PRINCIPAL, secret);
         workload = new ClusterWorkload(supervisor);

@@ -31,7 +31,9 @@ record Metrics(List<String> lines) {
                 .orElse(-1);
     }
 
-    boolean leads() {
-        return lines.stream().anyMatch(line -> line.contains("_info{") && line.contains("role=\"LEADER\""));
+    /** Returns whether the pod leads the cluster of a role, which is sequencer or gateway. */
+    boolean leads(final String role) {
+        return lines.stream()
+                .anyMatch(line -> line.startsWith("fencegate_" + role + "_info{") && line.contains("role=\"LEADER\""));
     }
 }

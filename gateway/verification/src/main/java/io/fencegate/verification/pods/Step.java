@@ -4,7 +4,7 @@ import io.fencegate.verification.harness.Faults;
 
 /** The steps of a run, in order. */
 enum Step {
-    /** From empty volumes to a deployment that serves. All steps but the upgrade begin with it. */
+    /** From empty volumes to a deployment that serves. All steps but the last two begin with it. */
     INSTALL,
     /** Gateway member 0, which created the journal, is lost with its volume. */
     LOSE_MEMBER,
@@ -15,7 +15,9 @@ enum Step {
     /** All pods are killed at once. */
     KILL_ALL,
     /** A deployment of its own, which starts on release ba6cda11, gets a rolling update. */
-    UPGRADE;
+    UPGRADE,
+    /** A deployment of its own is installed with {@code mode=server}, and created. */
+    SERVER;
 
     @Override
     public String toString() {

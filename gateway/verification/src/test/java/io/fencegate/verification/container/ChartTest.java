@@ -37,6 +37,7 @@ final class ChartTest {
     @ValueSource(
             strings = {
                 "proxy.tls.clientCertificates=true",
+                "mode=server,gateway.replicas=5",
                 "sequencer.replicas=1,gateway.replicas=1,gateway.pinnedCores=2,bindAddress=::",
                 "sequencer.replicas=5,gateway.replicas=5,gateway.partitions=2,antiAffinity=none",
                 "logins.enabled=false,proxy.tls.enabled=false,proxy.insecure=true,gateway.maintenance=true"
@@ -57,7 +58,7 @@ final class ChartTest {
                 checked++;
             }
         }
-        assertTrue(checked >= 3, "containers=" + checked);
+        assertTrue(checked >= (values.contains("mode=server") ? 2 : 3), "containers=" + checked);
     }
 
     @Test
@@ -124,6 +125,30 @@ final class ChartTest {
     }
 
     @Test
+    void theModeServerHasOneStatefulSetWithTheSettingsOfAllRoles() throws Exception {
+        final List<Node> objects = render("--namespace n --set mode=server,sequencer.settings.sequencer.log.budget=1g"
+                + ",gateway.settings.journal.retain.length=20g");
+
+        assertEquals(
+                List.of("a-server", "a-updater"),
+                objects.stream()
+                        .filter(object -> object.at("spec.template").value() != null)
+                        .map(object -> object.text("metadata.name"))
+                        .sorted()
+                        .toList());
+        final Node servers = find(objects, "StatefulSet", "a-server");
+        final Map<String, String> variables = environment(servers.at("spec.template.spec.containers.0"));
+        assertTrue(variables.get("FENCEGATE_CLUSTER_MEMBERS").startsWith("a-server-0.a-server.n.svc.cluster.local,"));
+        assertEquals("1g", variables.get("FENCEGATE_SEQUENCER_LOG_BUDGET"));
+        assertEquals("20g", variables.get("FENCEGATE_JOURNAL_RETAIN_LENGTH"));
+        assertEquals("true", variables.get("FENCEGATE_PROXY_LOGIN_REQUIRED"));
+        assertEquals(List.of("a-seal", "a-credentials", "a-logins", "a-tls"), secrets(servers));
+        assertEquals(
+                servers.at("spec.selector.matchLabels"),
+                find(objects, "Service", "a-proxy").at("spec.selector"));
+    }
+
+    @Test
     void settingsArriveAsTheyWereWritten() throws Exception {
         Files.writeString(helm.directory().resolve("values.yaml"), """
                 settings:
@@ -159,6 +184,8 @@ final class ChartTest {
                     a --set settings.FENCEGATE_LOG_FORMAT=json      | not a setting's name
                     a --set image.repository=example.net/fg:1.0     | put the tag in image.tag
                     a --set gateway.replicas=1,settings.journal.durability=replicated | needs gateway.replicas=3 or 5
+                    a --set mode=server,gateway.partitions=2        | use mode=roles
+                    a --set mode=server,sequencer.maintenance=true  | set gateway.maintenance
                     a.b                                             | is part of host names
                     """)
     void badValuesAreRefused(final String arguments, final String error) throws Exception {

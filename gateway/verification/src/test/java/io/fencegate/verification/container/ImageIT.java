@@ -183,6 +183,7 @@ final class ImageIT {
         final String version = image.config("org.opencontainers.image.version").get(0);
         assertContains(Files.readString(Image.SOURCES.resolve("chart/Chart.yaml")), "appVersion: " + version + "\n");
         assertContains(Files.readString(Image.SOURCES.resolve("compose.yaml")), "fencegate:" + version + "}");
+        assertContains(Files.readString(Image.SOURCES.resolve("compose.server.yaml")), "fencegate:" + version + "}");
     }
 
     @Test

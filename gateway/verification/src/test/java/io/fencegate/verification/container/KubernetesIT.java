@@ -62,6 +62,20 @@ final class KubernetesIT {
     }
 
     @Test
+    void theModeServerIsAdmittedAndStaysWhileItsVolumesExist() throws Exception {
+        helm.run("helm install d CHART --set mode=server");
+        awaitPods("d", 4);
+
+        assertContains(helm.start("helm upgrade d CHART --reset-values").fail(), "mode must stay server");
+        assertContains(
+                helm.start("helm upgrade d CHART --set mode=server,gateway.replicas=5")
+                        .fail(),
+                "gateway.replicas is 3");
+        helm.run("helm uninstall d");
+        assertContains(helm.start("helm install d CHART").fail(), "mode must stay server");
+    }
+
+    @Test
     void aPinnedSingleGatewayHasTheClassThatTheCpuManagerPins() throws Exception {
         helm.run("helm install b CHART --set sequencer.replicas=1,gateway.replicas=1,gateway.pinnedCores=2"
                 + ",proxy.replicas=0,networkPolicy.monitoring[0].namespaceSelector.matchLabels.team=monitoring");

@@ -38,6 +38,12 @@ class ChartIT {
     }
 
     @Test
+    @Tag("full")
+    void theModeServerSurvivesALostVolume() {
+        pass("--only=server");
+    }
+
+    @Test
     void anUnknownStepIsRefusedWithTheChoices() {
         final ChaosRun run = ChaosRun.of("chaos", "chart", "--only=install,wipe");
 
