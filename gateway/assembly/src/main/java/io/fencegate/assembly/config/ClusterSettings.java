@@ -23,6 +23,9 @@ public final class ClusterSettings {
 
     private static final int PORT_MAX = 65_500;
 
+    /** Seven heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
+    private static final String LEADER_TIMEOUT = "700ms";
+
     private ClusterSettings() {}
 
     /**
@@ -76,6 +79,7 @@ public final class ClusterSettings {
                 Map.of(
                         Settings.SEQUENCER_MEMBERS, String.join(",", nodes),
                         Settings.GATEWAY_MEMBERS, String.join(",", gateways),
+                        Settings.CLUSTER_LEADER_TIMEOUT, LEADER_TIMEOUT,
                         Settings.JOURNAL_DURABILITY, Settings.REPLICATED,
                         Settings.CLIENT_SEQUENCER_ENDPOINTS,
                                 IntStream.range(0, nodes.size())
