@@ -43,6 +43,9 @@ final class HostsRun {
     /** Several times as long as a cluster takes to form, once all its hosts run. */
     private static final long EMPTY_WAIT_MS = 3_000;
 
+    /** Long enough for the others to elect a leader. */
+    private static final long PAUSE_MS = 2_000;
+
     private final List<Long> writesResumeMs = new ArrayList<>();
     private final List<Long> leasesResumeMs = new ArrayList<>();
     private final Hosts hosts;
@@ -69,7 +72,7 @@ final class HostsRun {
             take("clients", () -> startClients(random));
             for (int death = 0; death < deaths; death++) {
                 final boolean losesDisk = death == 0;
-                take("death", () -> killHostOfBothLeaders(losesDisk));
+                take("death", () -> killHostOfBothLeaders(losesDisk, random));
             }
             take("restarts", () -> servers.forEach(this::restart));
             take("no quorum", this::loseQuorum);
@@ -136,13 +139,8 @@ final class HostsRun {
         workload.awaitProgress();
     }
 
-    private void killHostOfBothLeaders(final boolean losesDisk) {
-        Status status = awaitHealthy();
-        while (status.leaderOf(SEQUENCER) != status.leaderOf(GATEWAY)) {
-            restart(servers.get(status.leaderOf(GATEWAY)));
-            status = awaitHealthy();
-        }
-        final Member host = servers.get(status.leaderOf(GATEWAY));
+    private void killHostOfBothLeaders(final boolean losesDisk, final Random random) {
+        final Member host = gatherLeaders(random);
         workload.awaitService();
         final long fromNs = System.nanoTime();
         host.kill();
@@ -151,12 +149,25 @@ final class HostsRun {
         final Map<Operation, Long> delaysNs = workload.awaitService();
         writesResumeMs.add(TimeUnit.NANOSECONDS.toMillis(exitNs + delaysNs.get(Operation.WRITE)));
         leasesResumeMs.add(TimeUnit.NANOSECONDS.toMillis(exitNs + delaysNs.get(Operation.LEASE)));
+        terminal.printNotice("writes resumed: afterMs=" + writesResumeMs.get(writesResumeMs.size() - 1));
         awaitWithout(host);
         if (losesDisk) {
             workload.beforeDestroying(host.toString(), host.journal());
             host.disk().wipe();
         }
         host.start();
+    }
+
+    /** Pauses the host of one leader or the other, until the same host has both. */
+    private Member gatherLeaders(final Random random) {
+        Status status = awaitHealthy();
+        while (status.leaderOf(SEQUENCER) != status.leaderOf(GATEWAY)) {
+            final Member host = servers.get(status.leaderOf(random.nextBoolean() ? SEQUENCER : GATEWAY));
+            SupervisedServer.whilePaused(List.of(host), () -> supervisor.sleep(PAUSE_MS));
+            workload.awaitService();
+            status = awaitHealthy();
+        }
+        return servers.get(status.leaderOf(GATEWAY));
     }
 
     private void restart(final Member host) {
