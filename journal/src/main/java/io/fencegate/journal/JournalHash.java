@@ -56,7 +56,8 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
     public static JournalHash of(
             final Path directory, final long positionFirst, final long positionLast, final boolean isCopy) {
         final JournalDigest digest = new JournalDigest();
-        final Replay replay = Replay.of(directory).positions(positionFirst, positionLast);
+        final Replay replay =
+                Replay.of(directory).positions(positionFirst, positionLast).nameless();
         try (JournalReader reader = (isCopy ? replay.copy() : replay).open()) {
             if (positionLast > 0 && positionLast < reader.positionFirst()) {
                 throw new JournalTrimmedException(positionFirst, reader.positionFirst());

@@ -416,10 +416,11 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Returns the start of history as of opening. The caller consumes its resources, so this reader loads no names from
-     * it.
+     * Returns the start of history as of opening. The caller consumes its resources, so this reader keeps no names,
+     * which may be too many for the heap.
      */
     TrimmedHistory takeHistory() {
+        isNameless = true;
         hasNames = true;
         return start.history();
     }

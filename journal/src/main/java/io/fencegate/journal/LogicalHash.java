@@ -22,8 +22,10 @@ public final class LogicalHash {
     public static JournalHash of(final Path directory, final long positionFirst, final long positionLast) {
         final JournalDigest digest = new JournalDigest();
         final LogicalRecord logical = new LogicalRecord();
-        try (JournalReader reader =
-                Replay.of(directory).positions(positionFirst, positionLast).open()) {
+        try (JournalReader reader = Replay.of(directory)
+                .positions(positionFirst, positionLast)
+                .nameless()
+                .open()) {
             if (positionLast < reader.positionFirst()) {
                 throw new JournalTrimmedException(positionFirst, reader.positionFirst());
             }

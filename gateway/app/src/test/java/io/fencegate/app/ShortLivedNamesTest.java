@@ -117,6 +117,8 @@ class ShortLivedNamesTest {
             final String counters = InProcess.run("stat", "gateway", "--json", "--dir", directory.toString())
                     .out();
             assertTrue(counters.contains("\"fences\":" + STREAMS + ","), counters);
+            final InProcess audit = InProcess.run("audit", directory.toString(), "--verify");
+            assertEquals(0, audit.exitCode(), audit::toString);
             stop(up);
         }
     }

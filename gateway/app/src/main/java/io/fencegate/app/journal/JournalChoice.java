@@ -51,6 +51,7 @@ public final class JournalChoice {
         try (JournalReader head = JournalReader.open(journal);
                 JournalReader tail = Replay.of(journal)
                         .positions(Math.max(1, head.syncedPosition()), Long.MAX_VALUE)
+                        .nameless()
                         .open()) {
             int polled;
             do {
