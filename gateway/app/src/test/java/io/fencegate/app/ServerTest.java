@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerTest {
     private static final int HOSTS = 3;
     private static final int PORTS_APART = 6;
+    private static final int GATEWAY_OFFSET = 30;
     private static final int PORTS = 50;
 
     private final List<Spawned> processes = new ArrayList<>();
@@ -105,6 +106,9 @@ class ServerTest {
             awaitStatus(0, "HEALTHY");
             CloseHelper.closeAll(units.get(HOSTS + host), units.get(host));
             append("without " + host, host);
+            final int other = port + (host + 1) % HOSTS * PORTS_APART + GATEWAY_OFFSET;
+            final InProcess partial = InProcess.run("status", "--url", "fencegate://?gateway=127.0.0.1:" + other);
+            assertTrue(partial.exitCode() != 0 && partial.out().contains("UNREACHABLE"), partial::toString);
             awaitReady(List.of(start("server", host)));
         }
         awaitStatus(0, "HEALTHY");

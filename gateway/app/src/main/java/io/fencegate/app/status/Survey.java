@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /** Asks the servers of a deployment for their reports, all at once as far as they are known. One thread. */
 final class Survey {
@@ -30,13 +31,13 @@ final class Survey {
      * Returns every server, whether or not it responds.
      *
      * @param given some or all sequencer nodes, in order; none with external tokens
-     * @param gateways in the syntax of a connection string; empty to take those that the nodes name
+     * @param gateways some, all or none of them, in the syntax of a connection string
      */
     List<Server> run(final List<HostPort> given, final String gateways) {
         given.forEach(this::ask);
         addressesOf(gateways).forEach(this::ask);
         // Reports are compared with each other, so all are asked for before a silent server is waited for.
-        final Optional<HostPort> first = firstToRespond(given);
+        final Optional<HostPort> first = firstToRespond(given.isEmpty() ? addressesOf(gateways) : given);
         final List<HostPort> nodes = first.flatMap(this::reportOf)
                 .filter(report -> !report.sequencer().isEmpty())
                 .map(report -> GatewayDiscovery.nodesOf(report.sequencer()))
@@ -44,7 +45,7 @@ final class Survey {
                 .orElse(given);
         nodes.forEach(this::ask);
         first.map(this::gatewaysOf).ifPresent(named -> addressesOf(named).forEach(this::ask));
-        final String all = gateways.isEmpty() || gateways.contains("ipc") ? mostPartitions(nodes, gateways) : gateways;
+        final String all = longestList(gateways, nodes);
         addressesOf(all).forEach(this::ask);
 
         final List<Server> servers = new ArrayList<>();
@@ -90,13 +91,18 @@ final class Survey {
                 .orElse("");
     }
 
-    /** A split adds partitions, so while the nodes are being reconfigured the longest list is the current one. */
-    private String mostPartitions(final List<HostPort> nodes, final String otherwise) {
-        return nodes.stream()
-                .map(this::gatewaysOf)
-                .filter(named -> !named.isEmpty())
-                .max(Comparator.comparingInt(named -> named.split(";").length))
-                .orElse(otherwise);
+    /**
+     * Returns the given gateways, unless a server names more. The given list may be partial or from before a split, and
+     * so may that of a node that is still to be reconfigured.
+     */
+    private String longestList(final String given, final List<HostPort> nodes) {
+        final Stream<String> named =
+                Stream.concat(nodes.stream(), addressesOf(given).stream()).map(this::gatewaysOf);
+        return Stream.concat(Stream.of(given), named)
+                .filter(list -> !list.isEmpty())
+                .max(Comparator.<String>comparingInt(list -> list.split(";").length)
+                        .thenComparingInt(list -> addressesOf(list).size()))
+                .orElse("");
     }
 
     private Server server(final String role, final int partition, final int node, final HostPort address) {
