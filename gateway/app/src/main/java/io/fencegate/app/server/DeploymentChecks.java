@@ -8,6 +8,7 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
 import io.fencegate.tuning.cpu.KernelFiles;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +66,14 @@ final class DeploymentChecks {
 
     private Finding sealKey() {
         final boolean hasFile = settings.get(Settings.SEAL_KEY_FILE).isPresent();
+        if (hasFile && Files.notExists(settings.get(Settings.SEAL_KEY_FILE).orElseThrow())) {
+            return finding(
+                    "seal-key",
+                    false,
+                    describe(Settings.SEAL_KEY_FILE) + " does not exist",
+                    "a server does not start without it",
+                    "copy the file from another server; for a new cluster, create it with fencegate server secret");
+        }
         final String found;
         if (isExternal) {
             found = "external tokens have no seals";
