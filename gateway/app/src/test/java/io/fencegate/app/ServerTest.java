@@ -76,13 +76,19 @@ class ServerTest {
         }
         awaitStatus(0, "HEALTHY canLoseHost=false");
         final String reply = listAtProxy();
-        assertTrue(reply.startsWith("-NOAUTH"), reply);
+        assertTrue(reply.startsWith("-LOGIN_REQUIRED"), reply);
         assertFalse(Files.readString(dataOf(0).resolve("endpoints.properties")).contains("credentials"));
 
         stop();
         IntStream.range(0, HOSTS).forEach(host -> IoUtil.delete(dataOf(host).toFile(), false));
         final Spawned first = start("server", 0);
         start("server", 1).awaitErr("member0=EMPTY member2=");
+        final String shared = secret;
+        secret = directory.resolve("other").toString();
+        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
+        start("server", 2).awaitErr("another host has a different secret file");
+        secret = shared;
+        assertEquals(2, processes.get(processes.size() - 1).awaitExit());
         start("server", 2).awaitErr("member0=EMPTY member1=EMPTY");
         first.awaitErr("run fencegate server create");
         // A cluster would form within a second of that.

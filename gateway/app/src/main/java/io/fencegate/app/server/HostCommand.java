@@ -4,15 +4,18 @@ import io.fencegate.app.proxy.ProxyServer;
 import io.fencegate.app.proxy.ProxySettings;
 import io.fencegate.app.proxy.ProxyTarget;
 import io.fencegate.assembly.Deployment;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +111,13 @@ public final class HostCommand extends ServerCommand {
     @Override
     protected ServerEndpoints launch(
             final Configuration configuration, final Path directory, final Components components) {
+        final List<String> members = configuration.get(Settings.SEQUENCER_MEMBERS);
+        final List<StatusReport> others = HostChecks.askOthers(members, node);
+        HostChecks.requireSameOrder(members, others);
+        HostChecks.requireOwnData(directory, node);
+        if (!new Creation(configuration, directory, node).isMember()) {
+            HostChecks.requireSameSecret(ClusterSecret.fingerprint(configuration), others);
+        }
         final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.besideServers(configuration)
                 .map(server -> servers -> server.launch(
                         ProxyTarget.withOwnDriver(servers, configuration, components), directory, components));

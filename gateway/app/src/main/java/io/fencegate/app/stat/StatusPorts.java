@@ -1,6 +1,7 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.Version;
+import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
@@ -146,11 +147,18 @@ public final class StatusPorts implements AutoCloseable {
     private synchronized byte[] report() {
         if (report == null || System.nanoTime() - reportedNs > REUSE_NS) {
             final Map<String, String> process = Map.of(
-                    "version", Version.number(),
-                    "commit", Version.commit().strip(),
-                    "missing", metrics.stateOfMissing(),
-                    "sequencer", sequencer,
-                    "gateway", gateway);
+                    "version",
+                    Version.number(),
+                    "commit",
+                    Version.commit().strip(),
+                    "missing",
+                    metrics.stateOfMissing(),
+                    "secret",
+                    ClusterSecret.fingerprint(configuration),
+                    "sequencer",
+                    sequencer,
+                    "gateway",
+                    gateway);
             final List<Map<String, String>> servers = metrics.read().stream()
                     .filter(server -> !server.role().equals("driver"))
                     .map(this::fieldsOf)

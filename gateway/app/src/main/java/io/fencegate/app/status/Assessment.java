@@ -21,7 +21,7 @@ final class Assessment {
     enum State {
         /** Every server is ready. */
         HEALTHY,
-        /** It grants leases and accepts writes, but a server is not ready, or no gateway is known. */
+        /** It grants leases and accepts writes, but a server is not ready, secrets differ, or no gateway is known. */
         DEGRADED,
         /** The sequencer or a partition does not serve, or is not known to. */
         UNAVAILABLE
@@ -33,6 +33,9 @@ final class Assessment {
                 .filter(server -> !server.role().equals(Server.PROXY))
                 .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         clusters.forEach(this::assess);
+        if (haveDifferentSecrets()) {
+            weaknesses.add("the hosts have different secret files; copy the current one to all");
+        }
         if (!hasGateway()) {
             weaknesses.add("no gateway is known: add gateway=HOSTS to the connection string, or set"
                     + " client.gateway.channel on the sequencer's nodes");
@@ -49,7 +52,7 @@ final class Assessment {
         }
         final boolean areAllReady = servers.stream()
                 .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
-        return areAllReady && hasGateway() ? State.HEALTHY : State.DEGRADED;
+        return areAllReady && hasGateway() && !haveDifferentSecrets() ? State.HEALTHY : State.DEGRADED;
     }
 
     /** Returns whether every cluster would keep a majority of ready servers, whichever host failed now. */
@@ -77,6 +80,16 @@ final class Assessment {
         return server.position().stream().map(own -> highest.orElse(own) - own).findFirst();
     }
 
+    /** A host with an outdated file is ready, but refuses clients or their tickets once it leads. */
+    private boolean haveDifferentSecrets() {
+        return servers.stream()
+                        .map(server -> server.fields().getOrDefault("secret", ""))
+                        .filter(fingerprint -> !fingerprint.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     private boolean hasGateway() {
         return servers.stream().anyMatch(server -> server.role().equals(Server.GATEWAY));
     }
@@ -97,6 +110,10 @@ final class Assessment {
 
     private void assess(final String cluster, final List<Server> members) {
         final String count = members.stream().filter(Server::isReady).count() + " of " + members.size() + " are ready";
+        if (members.stream().anyMatch(server -> server.state().equals("MISPLACED"))) {
+            weaknesses.add(
+                    "the connection string and a server of " + cluster + " list the members in different orders");
+        }
         if (!hasMajority(members, server -> true)) {
             outages.add(
                     cluster + " does not serve: " + count + (leaderOf(cluster).isEmpty() ? ", and none leads" : ""));

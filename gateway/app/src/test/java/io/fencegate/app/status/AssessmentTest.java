@@ -66,6 +66,17 @@ class AssessmentTest {
         assertEquals(false, assessment.canLoseHost());
     }
 
+    @Test
+    void aHostWithAnotherSecretFileIsAWeakness() {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.forEach(server -> server.fields().put("secret", "1"));
+        assertEquals(Assessment.State.HEALTHY, new Assessment(servers).state());
+
+        servers.get(2).fields().put("secret", "2");
+        assertEquals(Assessment.State.DEGRADED, new Assessment(servers).state());
+        assertEquals(false, new Assessment(servers).canLoseHost());
+    }
+
     private static List<Server> cluster(
             final String role, final int partition, final String letters, final String hosts) {
         final List<Server> servers = new ArrayList<>();

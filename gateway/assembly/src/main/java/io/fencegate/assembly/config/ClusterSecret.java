@@ -2,8 +2,12 @@ package io.fencegate.assembly.config;
 
 import io.fencegate.client.login.SecretFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -56,6 +60,28 @@ public enum ClusterSecret {
                     : Optional.empty();
         } catch (final IOException | IllegalArgumentException reportedByItsReader) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns a hash of {@code cluster.secret.file} without its comments, or an empty string if there is none. */
+    public static String fingerprint(final Configuration configuration) {
+        return configuration
+                .get(Settings.CLUSTER_SECRET_FILE)
+                .flatMap(ClusterSecret::read)
+                .map(text -> text.lines()
+                        .map(String::strip)
+                        .filter(line -> !isComment(line))
+                        .collect(Collectors.joining("\n")))
+                .map(ClusterSecret::digest)
+                .orElse("");
+    }
+
+    private static String digest(final String text) {
+        try {
+            final byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, Long.BYTES);
+        } catch (final NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 

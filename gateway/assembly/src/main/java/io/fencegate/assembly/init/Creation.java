@@ -42,9 +42,7 @@ public final class Creation {
      */
     public void request() {
         site().requireValid();
-        final Membership membership = Membership.read(
-                DataDirectory.sequencer(directory).resolve("node" + node).resolve("cluster"));
-        if (membership != null && membership.state() != DirectoryState.EMPTY) {
+        if (isMember()) {
             throw new CommandException(
                     ExitCode.REFUSED,
                     "this host already belongs to a cluster: dir=" + directory + "; a cluster is created only once");
@@ -60,6 +58,13 @@ public final class Creation {
         DataDirectory.mark(directory, NAME);
     }
 
+    /** Returns whether the host's sequencer node has the log of a cluster. */
+    public boolean isMember() {
+        final Membership membership = Membership.read(
+                DataDirectory.sequencer(directory).resolve("node" + node).resolve("cluster"));
+        return membership != null && membership.state() != DirectoryState.EMPTY;
+    }
+
     /** Returns why no new sequencer may form now, as the end of a sentence about the node, or an empty string. */
     public String obstacle() {
         if (lacksGrantDelay()) {
@@ -69,7 +74,7 @@ public final class Creation {
                 ? ""
                 : "has no log, and has found no cluster to join. If this cluster is new, run fencegate server create"
                         + " on this host, with the same options. Otherwise start the other hosts, and check that the"
-                        + " volumes are mounted";
+                        + " volumes are mounted. If a majority has lost its data, see \"Lose a majority\" in docs/cluster.md";
     }
 
     /** Returns whether the host is to create the journal of a gateway that is known to be new. */

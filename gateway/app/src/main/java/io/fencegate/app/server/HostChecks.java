@@ -1,0 +1,75 @@
+package io.fencegate.app.server;
+
+import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Refuses to start a host whose directory, members or secret show a mistake in its set-up. Thread-safe. */
+final class HostChecks {
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
+
+    private HostChecks() {}
+
+    /** A host would otherwise ignore that data, and commands would take it for the host's. */
+    static void requireOwnData(final Path directory, final int node) {
+        final Path members = GatewayDirectory.member(directory, node).getParent();
+        for (final Path role : List.of(DataDirectory.sequencer(directory), members)) {
+            final File[] others =
+                    role.toFile().listFiles((parent, name) -> name.matches("node\\d+") && !name.equals("node" + node));
+            if (others != null && others.length > 0) {
+                throw new ConfigurationException("this host is member " + node + ", but has another member's data: "
+                        + others[0] + "; check --node and the order of --members. Move the data away if it was copied"
+                        + " from another host, or imported without --node " + node);
+            }
+        }
+    }
+
+    /** Returns the reports of the other hosts that run. Of two that start together, at least one sees the other. */
+    static List<StatusReport> askOthers(final List<String> members, final int node) {
+        final List<CompletableFuture<StatusReport>> queries = new ArrayList<>();
+        for (int other = 0; other < members.size(); other++) {
+            if (other != node) {
+                queries.add(StatusQuery.start(HostPort.parse("member", members.get(other), 0), QUERY_TIMEOUT));
+            }
+        }
+        return queries.stream()
+                .map(query -> query.exceptionally(down -> null).join())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** One host that agrees suffices, so that another host's mistake does not keep this one down. */
+    static void requireSameOrder(final List<String> members, final List<StatusReport> others) {
+        final List<List<String>> orders = others.stream()
+                .map(report -> List.of(report.sequencer().split(",")))
+                .filter(order -> Set.copyOf(order).equals(Set.copyOf(members)))
+                .toList();
+        if (!orders.isEmpty() && !orders.contains(members)) {
+            throw new ConfigurationException("another host lists the members in another order: here="
+                    + String.join(",", members) + " there=" + String.join(",", orders.get(0))
+                    + "; give every host the order with which the cluster was created");
+        }
+    }
+
+    /** For a host without a log. A new cluster takes the key of its first leader, and then needs it for good. */
+    static void requireSameSecret(final String fingerprint, final List<StatusReport> others) {
+        final boolean differs = others.stream()
+                .map(report -> report.process().getOrDefault("secret", ""))
+                .anyMatch(other -> !other.isEmpty() && !other.equals(fingerprint));
+        if (differs && !fingerprint.isEmpty()) {
+            throw new ConfigurationException(
+                    "another host has a different secret file; copy one file to every host, and pass it as --secret");
+        }
+    }
+}
