@@ -88,7 +88,7 @@ final class ChartRun {
                         .printNotice(step + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
             }
             stage = "status";
-            exec("fencegate status");
+            exec("until fencegate status; do sleep 1; done");
             stage = "shutdown";
             load.workload().finish();
             stopAll();
