@@ -69,7 +69,8 @@ public final class LoginFuzz {
                         .encodedLength();
     }
 
-    private static GatewayCounters counters() {
+    /** Returns counters that no media driver has. */
+    public static GatewayCounters counters() {
         final CountersManager unseen = new CountersManager(
                 new UnsafeBuffer(new byte[4 * COUNTERS_LENGTH]), new UnsafeBuffer(new byte[COUNTERS_LENGTH]));
         return new GatewayCounters((typeId, label) -> unseen.newCounter(label, typeId));

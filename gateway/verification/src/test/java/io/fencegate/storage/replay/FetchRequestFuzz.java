@@ -12,6 +12,7 @@ import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.verification.fuzz.Listener;
@@ -93,7 +94,8 @@ public final class FetchRequestFuzz {
         while (!source.isReadable() || source.index().position() < journal.position()) {
             source.doWork(0, true);
         }
-        final ReadContext context = new ReadContext(source, new Barrier(new ResourceInquiry()), null, null, 1);
+        final ReadContext context =
+                new ReadContext(source, new Barrier(new ResourceInquiry()), LoginFuzz.counters(), null, 1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             CloseHelper.closeAll(source, journal);
             IoUtil.delete(directory.toFile(), true);
