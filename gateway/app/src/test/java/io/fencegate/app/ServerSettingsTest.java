@@ -79,8 +79,12 @@ class ServerSettingsTest {
         assertEquals(
                 List.of("durability", "retention", "seal-key", "logins"),
                 warnings(" --set sequencer.members=127.0.0.1:13110"));
-        assertEquals(List.of("retention"), warnings(" --members " + MEMBERS + " --secret s"));
-        assertEquals(List.of(), warnings(" --members " + MEMBERS + " --secret s --set journal.retain.length=1g"));
+        final String secret = directory.resolve("secret").toString();
+        final String cluster = " --members " + MEMBERS + " --secret " + secret;
+        assertEquals(List.of("retention", "seal-key"), warnings(cluster));
+        assertEquals(0, InProcess.run("server", "secret", secret).exitCode());
+        assertEquals(List.of("retention"), warnings(cluster));
+        assertEquals(List.of(), warnings(cluster + " --set journal.retain.length=1g"));
     }
 
     private List<String> warnings(final String options) {
