@@ -13,9 +13,10 @@ public final class Heap {
 
     private Heap() {}
 
-    /** Initializes this class, which a full heap would prevent. */
+    /** Initializes the classes that a recovery is the first to use. A full heap would make them unusable for good. */
     static void prepare() {
         isExhaustion(null);
+        System.Logger.Level.values();
     }
 
     /** The JDK wraps the error if it occurs while a lambda is linked or a class is initialized. */
