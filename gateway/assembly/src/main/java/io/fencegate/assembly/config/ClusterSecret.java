@@ -31,7 +31,7 @@ public enum ClusterSecret {
     KEY,
     /** The lines of a credentials file. */
     PRINCIPAL,
-    /** The line of a login file. */
+    /** The content of a login file. */
     OPERATOR_LOGIN;
 
     /** The principal whose login the file has. */
@@ -85,7 +85,7 @@ public enum ClusterSecret {
         }
     }
 
-    /** Returns the line of a secret file for a line of this part. */
+    /** Returns an entry of this part as a secret file stores it, with its tag and a newline. */
     public String line(final String content) {
         return tag() + content + "\n";
     }

@@ -29,7 +29,7 @@ public record NewLogin(Principal principal, String secret, LoginVerifier verifie
         return of(principal, secret, ITERATIONS_OF_GIVEN);
     }
 
-    /** {@return the line of a login file, without its line end} */
+    /** {@return the content of a login file, without its newline} */
     public String line() {
         return principal.name() + ":" + secret;
     }
