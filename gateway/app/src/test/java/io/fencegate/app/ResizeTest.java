@@ -134,8 +134,10 @@ class ResizeTest {
     void aSingleGatewayStaysSingleAndKeepsItsPartition(final String own, final String other, final String added)
             throws Exception {
         ready(startNodes(0, 1, 1));
-        final String requests = addresses.get(0).endpoint(addresses.get(0).ingressPort());
-        final String answers = addresses.get(0).endpoint(addresses.get(0).ingressPort() + 1);
+        // No member has these ports, because the driver still holds them for a moment after the gateway has stopped.
+        final MemberAddress single = addresses.get(MEMBERS_MAX - 1);
+        final String requests = single.endpoint(single.ingressPort());
+        final String answers = single.endpoint(single.ingressPort() + 1);
         final String serve = "gateway --set gateway.udp.requests=" + requests + " --set gateway.udp.answers=" + answers
                 + partition(own);
         final String client = " --gateway aeron:udp?endpoint=" + requests + "|control=" + answers;
