@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
             "Check this host and the settings, and suggest fixes.",
             "Checks the JVM, CPUs, memory, socket buffers, journal volume and time sources against the selected"
                     + " profile. Warns of settings that are unfit for production: unsynced writes, and no retention,"
-                    + " seal key or logins. Takes the server's options, and changes nothing."
+                    + " seal key or logins. Give it the server's settings. It changes nothing."
         },
         footer = {
             "",
