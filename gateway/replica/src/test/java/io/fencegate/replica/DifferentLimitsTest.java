@@ -59,7 +59,8 @@ class DifferentLimitsTest {
     }
 
     private static UnaryOperator<MemberConfig> limit(final int resources) {
-        return config -> config.withGateway(config.gateway().withFences(new FenceLimits(resources, 4096, 1024, true)));
+        return config -> config.withGateway(
+                config.gateway().withFences(new FenceLimits(resources, 4096, 1024, FenceLimits.Origin.AUTOMATIC)));
     }
 
     private static boolean isStored(final GatewayTestCluster cluster, final int member) {

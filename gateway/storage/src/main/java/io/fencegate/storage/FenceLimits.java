@@ -11,10 +11,19 @@ import io.fencegate.core.fence.OffHeapFenceTable;
  * @param resourcesMax the maximum number of resources, 1 to 2^30
  * @param nameBytesMax the total bytes available for resource names, at least 1
  * @param payloadLengthMax the maximum payload length in bytes, 1 to 65,536
- * @param isAutomatic whether {@code resourcesMax} is a default and not the operator's choice. Idle fences are then
- *     reclaimed once there are 65,536, and a journal with more resources than the limit still opens.
+ * @param origin who has chosen {@code resourcesMax}
  */
-public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLengthMax, boolean isAutomatic) {
+public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLengthMax, Origin origin) {
+    /** Who has chosen the number of resources. */
+    public enum Origin {
+        /** Nobody. Idle fences are reclaimed once there are 65,536, and a journal with more resources still opens. */
+        AUTOMATIC,
+        /** A profile, which has had the same number in every release. */
+        PROFILE,
+        /** The operator. */
+        OPERATOR
+    }
+
     /** An automatic table keeps this many idle fences, and is never smaller. */
     public static final int IDLE_MAX = 1 << 16;
 
@@ -27,7 +36,7 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
      * @param resourcesMax the maximum number of resources, 1 to 2^30
      * @param nameBytesMax the total bytes available for resource names, at least 1
      * @param payloadLengthMax the maximum payload length in bytes, 1 to 65,536
-     * @param isAutomatic whether {@code resourcesMax} is a default
+     * @param origin who has chosen {@code resourcesMax}
      * @throws IllegalArgumentException if a value is out of range
      */
     public FenceLimits {
@@ -50,7 +59,12 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
      * @throws IllegalArgumentException if a value is out of range
      */
     public FenceLimits(final int resourcesMax, final long nameBytesMax, final int payloadLengthMax) {
-        this(resourcesMax, nameBytesMax, payloadLengthMax, false);
+        this(resourcesMax, nameBytesMax, payloadLengthMax, Origin.OPERATOR);
+    }
+
+    /** {@return whether the number of resources is the default} */
+    public boolean isAutomatic() {
+        return origin == Origin.AUTOMATIC;
     }
 
     /**
@@ -61,7 +75,7 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
      */
     public OffHeapFenceTable newTable(final long nameSeed) {
         final OffHeapFenceTable table = new OffHeapFenceTable(resourcesMax, nameBytesMax, payloadLengthMax, nameSeed);
-        if (isAutomatic) {
+        if (isAutomatic()) {
             table.idleMax(IDLE_MAX);
         }
         return table;

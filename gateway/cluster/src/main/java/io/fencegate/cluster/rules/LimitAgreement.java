@@ -12,6 +12,7 @@ import java.util.Arrays;
 public final class LimitAgreement {
     private final TableLimits own;
     private final TableLimits unreported;
+    private final TableLimits certain;
     private final TableLimits[] reported;
     private final int memberId;
     private volatile TableLimits agreed;
@@ -20,7 +21,8 @@ public final class LimitAgreement {
      * Creates a member's view.
      *
      * @param own this member's limits
-     * @param unreported what is assumed of a member of an earlier release, which reports none
+     * @param unreported the likely limits of a member of an earlier release, which reports none
+     * @param certain what applies once such a member follows this one, because it stops at a fence beyond its limits
      * @param remembered the last result of {@link #agreed()} before this start, or else {@code unreported}
      */
     public LimitAgreement(
@@ -28,10 +30,12 @@ public final class LimitAgreement {
             final int members,
             final TableLimits own,
             final TableLimits unreported,
+            final TableLimits certain,
             final TableLimits remembered) {
         this.memberId = memberId;
         this.own = own;
         this.unreported = unreported.min(own);
+        this.certain = certain.min(own);
         reported = new TableLimits[members];
         agreed = remembered.min(own);
         onTerm();
@@ -55,7 +59,7 @@ public final class LimitAgreement {
 
     /** Takes the limits of one of this member's followers; 0 if it reports none. */
     public void onFollower(final int member, final long resources, final long nameBytes) {
-        final TableLimits limits = limitsOf(resources, nameBytes, reported[member]);
+        final TableLimits limits = resources == 0 ? certain : limitsOf(resources, nameBytes, reported[member]);
         if (limits == reported[member]) {
             return;
         }
@@ -69,14 +73,13 @@ public final class LimitAgreement {
 
     /** Takes the limits that this member's leader has found; 0 if it announces none. */
     public void onLeader(final long resources, final long nameBytes) {
-        agreed = limitsOf(Math.min(resources, own.resources()), Math.min(nameBytes, own.nameBytes()), agreed);
+        agreed = resources == 0
+                ? unreported
+                : limitsOf(Math.min(resources, own.resources()), Math.min(nameBytes, own.nameBytes()), agreed);
     }
 
     /** Returns {@code known} if it has these values. */
-    private TableLimits limitsOf(final long resources, final long nameBytes, final TableLimits known) {
-        if (resources == 0) {
-            return unreported;
-        }
+    private static TableLimits limitsOf(final long resources, final long nameBytes, final TableLimits known) {
         return known != null && known.is(resources, nameBytes) ? known : new TableLimits(resources, nameBytes);
     }
 }

@@ -7,11 +7,12 @@ import org.junit.jupiter.api.Test;
 /** Which limits apply when the members report different ones. */
 class LimitAgreementTest {
     private static final TableLimits EARLIER = new TableLimits(10, 100);
+    private static final TableLimits CERTAIN = new TableLimits(1, 100);
     private static final TableLimits HIGH = new TableLimits(1000, 9000);
 
     @Test
     void aHigherLimitAppliesOnceEveryMemberHasReportedItToOneLeader() {
-        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, EARLIER);
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, EARLIER);
         leader.onFollower(1, 1000, 9000);
         assertEquals(EARLIER, leader.agreed());
 
@@ -24,7 +25,7 @@ class LimitAgreementTest {
 
     @Test
     void aSilentMemberDoesNotLowerTheLimitButALowerReportDoes() {
-        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, HIGH);
+        final LimitAgreement leader = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, HIGH);
         leader.onFollower(1, 1000, 9000);
         assertEquals(HIGH, leader.agreed());
 
@@ -33,11 +34,11 @@ class LimitAgreementTest {
     }
 
     @Test
-    void aMemberOfAnEarlierReleaseHoldsTheLimitAtItsDefault() {
-        final LimitAgreement member = new LimitAgreement(0, 3, HIGH, EARLIER, HIGH);
+    void aMemberOfAnEarlierReleaseHoldsTheLimitDown() {
+        final LimitAgreement member = new LimitAgreement(0, 3, HIGH, EARLIER, CERTAIN, HIGH);
         member.onFollower(1, 1000, 9000);
         member.onFollower(2, 0, 0);
-        assertEquals(EARLIER, member.agreed());
+        assertEquals(CERTAIN, member.agreed());
 
         member.onLeader(1000, 9000);
         assertEquals(HIGH, member.agreed());
@@ -48,7 +49,7 @@ class LimitAgreementTest {
     @Test
     void noMemberGoesAboveItsOwnLimits() {
         final TableLimits own = new TableLimits(5, 5000);
-        final LimitAgreement member = new LimitAgreement(0, 3, own, EARLIER, HIGH);
+        final LimitAgreement member = new LimitAgreement(0, 3, own, EARLIER, CERTAIN, HIGH);
         assertEquals(own, member.agreed());
 
         member.onLeader(1000, 9000);

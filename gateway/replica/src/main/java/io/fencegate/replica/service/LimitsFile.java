@@ -23,8 +23,10 @@ public final class LimitsFile implements Agent {
 
     private static final int LENGTH_MAX = 64;
 
-    /** The defaults of the releases that report no limits, and stop at a fence beyond theirs. */
-    private static final TableLimits EARLIER_DEFAULTS = new TableLimits(1 << 16, 2 << 20);
+    /** The space for names that earlier releases had by default and in their profiles, per resource. */
+    private static final long EARLIER_NAME_LENGTH = 32;
+
+    private static final long EARLIER_RESOURCES = 1 << 16;
 
     private final Path file;
     private final LimitAgreement agreement;
@@ -41,6 +43,7 @@ public final class LimitsFile implements Agent {
                 members,
                 new TableLimits(own.resourcesMax(), own.nameBytesMax()),
                 unreported,
+                certainOf(own, unreported),
                 stored == null ? unreported : stored);
     }
 
@@ -69,12 +72,23 @@ public final class LimitsFile implements Agent {
         return "gate-limits";
     }
 
-    /** Returns the limits that an earlier release has with the same settings. Names get all their space by default. */
+    /** Returns the limits that an earlier release has with the same settings. */
     private static TableLimits ofEarlierRelease(final FenceLimits own) {
-        final boolean areNamesUnset = own.nameBytesMax() == (long) own.resourcesMax() * ResourceName.LENGTH_MAX;
+        final long byDefault = own.origin() == FenceLimits.Origin.PROFILE ? own.resourcesMax() : EARLIER_RESOURCES;
         return new TableLimits(
-                own.isAutomatic() ? EARLIER_DEFAULTS.resources() : own.resourcesMax(),
-                areNamesUnset ? EARLIER_DEFAULTS.nameBytes() : own.nameBytesMax());
+                own.isAutomatic() ? EARLIER_RESOURCES : own.resourcesMax(),
+                areNamesSet(own) ? own.nameBytesMax() : byDefault * EARLIER_NAME_LENGTH);
+    }
+
+    /** The operator may have raised a setting along with the upgrade, so its value says nothing about the others. */
+    private static TableLimits certainOf(final FenceLimits own, final TableLimits unreported) {
+        return new TableLimits(
+                own.origin() == FenceLimits.Origin.OPERATOR ? TableLimits.NO_GROWTH : unreported.resources(),
+                areNamesSet(own) ? TableLimits.NO_GROWTH : unreported.nameBytes());
+    }
+
+    private static boolean areNamesSet(final FenceLimits own) {
+        return own.nameBytesMax() != (long) own.resourcesMax() * ResourceName.LENGTH_MAX;
     }
 
     private Optional<TableLimits> read() {

@@ -2,6 +2,7 @@ package io.fencegate.replica.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.cluster.rules.LimitAgreement;
 import io.fencegate.cluster.rules.TableLimits;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.FenceLimits;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The file in which a member remembers the fence table's limits. */
 class LimitsFileTest {
-    private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, true);
+    private static final FenceLimits AUTOMATIC = new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.AUTOMATIC);
     private static final TableLimits EARLIER_DEFAULTS = new TableLimits(65_536, 2 << 20);
 
     @TempDir
@@ -42,6 +43,24 @@ class LimitsFileTest {
         assertEquals(
                 new TableLimits(200_000, 8 << 20),
                 open(new FenceLimits(200_000, 8 << 20, 64)).agreement().agreed());
+    }
+
+    @Test
+    void besideAnEarlierReleaseOnlyTheOperatorsOwnValuesAreDoubted() {
+        assertEquals(EARLIER_DEFAULTS, besideEarlierRelease(AUTOMATIC));
+        assertEquals(
+                new TableLimits(1 << 20, 32 << 20),
+                besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.PROFILE)));
+        assertEquals(new TableLimits(1, 2 << 20), besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64)));
+        assertEquals(
+                new TableLimits(65_536, 1),
+                besideEarlierRelease(new FenceLimits(1 << 20, 8 << 20, 64, FenceLimits.Origin.AUTOMATIC)));
+    }
+
+    private TableLimits besideEarlierRelease(final FenceLimits limits) {
+        final LimitAgreement leader = open(limits).agreement();
+        leader.onFollower(1, 0, 0);
+        return leader.agreed();
     }
 
     private LimitsFile open(final FenceLimits limits) {
