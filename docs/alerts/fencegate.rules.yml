@@ -116,9 +116,15 @@ groups:
           or fencegate_sequencer_clients / ignoring (limit) group_right fencegate_sequencer_limits{limit="clients"} >= 0.8
           or fencegate_sequencer_watches / ignoring (limit) group_right fencegate_sequencer_limits{limit="watches"} >= 0.8
           or fencegate_sequencer_sessions / ignoring (limit) group_right fencegate_sequencer_limits{limit="sessions"} >= 0.8
+          or fencegate_sequencer_waiters_per_resource / ignoring (limit) group_right fencegate_sequencer_limits{limit="waitersPerResource"} >= 0.8
+          or fencegate_sequencer_watches_per_session / ignoring (limit) group_right fencegate_sequencer_limits{limit="watchesPerSession"} >= 0.8
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The sequencer uses 80 % of its limit {{ $labels.limit }}."}
+      - alert: FencegateAccessRulesNearLimit
+        expr: fencegate_sequencer_access_rules >= 800
+        labels: {severity: warning}
+        annotations: {summary: "The sequencer has 80 % of the 1,000 access rules that it can hold."}
       - alert: FencegateSequencerLimitReached
         expr: increase(fencegate_sequencer_refusals_total{verdict=~"TOO_MANY_.*"}[5m]) > 0
         labels: {severity: warning}
@@ -132,9 +138,11 @@ groups:
         expr: >-
           fencegate_proxy_principals >= 0.8 * (fencegate_proxy_principals_max > 0)
           or fencegate_proxy_buffered_bytes >= 0.8 * (fencegate_proxy_buffered_bytes_max > 0)
+          or fencegate_proxy_append_bytes >= 0.8 * (fencegate_proxy_append_bytes_max > 0)
+          or fencegate_proxy_read_bytes >= 0.8 * (fencegate_proxy_read_bytes_max > 0)
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "A proxy uses 80 % of its principals or buffers."}
+        annotations: {summary: "A proxy uses 80 % of its principals, or of its memory for buffers, appends or reads."}
       - alert: FencegateDiskNearlyFull
         expr: >-
           fencegate_gateway_disk_free_bytes < 0.1 * fencegate_gateway_disk_bytes

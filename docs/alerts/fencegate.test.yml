@@ -235,6 +235,16 @@ tests:
       - {series: 'fencegate_sequencer_limits{instance="a",limit="sessions"}', values: 100x30}
       - {series: 'fencegate_sequencer_sessions{instance="b"}', values: 79x30}
       - {series: 'fencegate_sequencer_limits{instance="b",limit="sessions"}', values: 100x30}
+      - {series: 'fencegate_sequencer_waiters_per_resource{instance="a"}', values: 80x30}
+      - {series: 'fencegate_sequencer_limits{instance="a",limit="waitersPerResource"}', values: 100x30}
+      - {series: 'fencegate_sequencer_waiters_per_resource{instance="b"}', values: 79x30}
+      - {series: 'fencegate_sequencer_limits{instance="b",limit="waitersPerResource"}', values: 100x30}
+      - {series: 'fencegate_sequencer_watches_per_session{instance="a"}', values: 80x30}
+      - {series: 'fencegate_sequencer_limits{instance="a",limit="watchesPerSession"}', values: 100x30}
+      - {series: 'fencegate_sequencer_watches_per_session{instance="b"}', values: 79x30}
+      - {series: 'fencegate_sequencer_limits{instance="b",limit="watchesPerSession"}', values: 100x30}
+      - {series: 'fencegate_sequencer_access_rules{instance="a"}', values: 800x30}
+      - {series: 'fencegate_sequencer_access_rules{instance="b"}', values: 799x30}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 10m
@@ -244,6 +254,9 @@ tests:
           - {labels: 'ALERTS{alertname="FencegateSequencerNearLimit",alertstate="firing",instance="a",limit="clients",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="FencegateSequencerNearLimit",alertstate="firing",instance="a",limit="watches",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="FencegateSequencerNearLimit",alertstate="firing",instance="a",limit="sessions",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateSequencerNearLimit",alertstate="firing",instance="a",limit="waitersPerResource",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateSequencerNearLimit",alertstate="firing",instance="a",limit="watchesPerSession",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateAccessRulesNearLimit",alertstate="firing",instance="a",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
       - {series: 'fencegate_sequencer_refusals_total{verdict="TOO_MANY_WATCHES"}', values: 0x8 1x20}
@@ -274,12 +287,22 @@ tests:
       - {series: 'fencegate_proxy_buffered_bytes_max{instance="proxy_buffered_bytes"}', values: 100x30}
       - {series: 'fencegate_proxy_buffered_bytes{instance="proxy_buffered_bytes-fine"}', values: 79x30}
       - {series: 'fencegate_proxy_buffered_bytes_max{instance="proxy_buffered_bytes-fine"}', values: 100x30}
+      - {series: 'fencegate_proxy_append_bytes{instance="proxy_append_bytes"}', values: 80x30}
+      - {series: 'fencegate_proxy_append_bytes_max{instance="proxy_append_bytes"}', values: 100x30}
+      - {series: 'fencegate_proxy_append_bytes{instance="proxy_append_bytes-fine"}', values: 79x30}
+      - {series: 'fencegate_proxy_append_bytes_max{instance="proxy_append_bytes-fine"}', values: 100x30}
+      - {series: 'fencegate_proxy_read_bytes{instance="proxy_read_bytes"}', values: 80x30}
+      - {series: 'fencegate_proxy_read_bytes_max{instance="proxy_read_bytes"}', values: 100x30}
+      - {series: 'fencegate_proxy_read_bytes{instance="proxy_read_bytes-fine"}', values: 79x30}
+      - {series: 'fencegate_proxy_read_bytes_max{instance="proxy_read_bytes-fine"}', values: 100x30}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 10m
         exp_samples:
           - {labels: 'ALERTS{alertname="FencegateProxyNearLimit",alertstate="firing",instance="proxy_principals",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="FencegateProxyNearLimit",alertstate="firing",instance="proxy_buffered_bytes",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateProxyNearLimit",alertstate="firing",instance="proxy_append_bytes",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateProxyNearLimit",alertstate="firing",instance="proxy_read_bytes",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
       - {series: 'fencegate_gateway_disk_free_bytes{instance="gateway-large"}', values: 9663676416x30}

@@ -87,6 +87,9 @@ final class MetricHelp {
             case "waiters" -> "Requests waiting for a lease.";
             case "clients" -> "Clients tracked by the lease table.";
             case "watches" -> "Active watches.";
+            case "waitersPerResource" -> "Length of the longest queue.";
+            case "watchesPerSession" -> "Watches in the session that has the most.";
+            case "accessRules" -> "Access rules, of which there can be 1,000.";
             case "watchesDropped" -> "Times that a watcher fell behind.";
             case "leaseEvents" -> "Lease events in the log so far.";
             case "egressFailures" -> "Responses that could not be sent to their client.";

@@ -4,7 +4,6 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
@@ -78,7 +77,6 @@ final class NodeCounters implements CountersFile.Visitor {
             case AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID -> node.put("elections", value);
             case AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID -> node.put("positionCommitted", value);
             case AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID -> node.put("clientTimeouts", value);
-            case MaintenanceCounters.MEMBERS_TYPE_ID -> node.put("members", value);
             default -> {
                 // Counters of the driver and the archive are not reported.
             }
@@ -92,6 +90,10 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.WAITERS_TYPE_ID -> node.put("waiters", value);
             case SequencerCountersDescriptor.CLIENTS_TYPE_ID -> node.put("clients", value);
             case SequencerCountersDescriptor.WATCHES_TYPE_ID -> node.put("watches", value);
+            case SequencerCountersDescriptor.WAITERS_PER_RESOURCE_TYPE_ID -> node.put("waitersPerResource", value);
+            case SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID -> node.put("watchesPerSession", value);
+            case SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID -> node.put("accessRules", value);
+            case SequencerCountersDescriptor.MEMBERS_TYPE_ID -> node.put("members", value);
             case SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID -> node.put("leaseEvents", value);
             case SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID -> node.put("egressFailures", value);
             case SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID -> node.put("watchesDropped", value);

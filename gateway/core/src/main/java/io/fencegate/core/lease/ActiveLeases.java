@@ -39,6 +39,7 @@ final class ActiveLeases {
     private final RecentEnds recentEnds = new RecentEnds();
     private final WithheldGrants withheld = new WithheldGrants();
     private long waitOrderLast;
+    private LeaseEntry mostWanted;
     private long handOverWork;
 
     ActiveLeases(
@@ -112,6 +113,11 @@ final class ActiveLeases {
     void enqueue(final RequestEntry request, final LeaseEntry lease, final long logTimeMs) {
         add(request, lease, logTimeMs + request.waitMs(), waitOrderLast + 1);
         responses.onQueued(request.client().id(), request.id(), lease.queue().size());
+    }
+
+    /** Returns the length of the longest queue, as of the last wait that joined one. It is for monitoring only. */
+    int longestQueue() {
+        return mostWanted == null ? 0 : mostWanted.queue().size();
     }
 
     /** Cancels a wait. If it has already expired, times it out and returns false. */
@@ -277,6 +283,9 @@ final class ActiveLeases {
         waitOrderLast = Math.max(waitOrderLast, order);
         wait.waitFor(lease, deadlineMs, order);
         lease.queue().append(wait);
+        if (lease.queue().size() > longestQueue()) {
+            mostWanted = lease;
+        }
         waitsByDeadline.add(wait);
         wait.client().waitStarted();
     }

@@ -387,6 +387,11 @@ public final class LeaseTable {
         return leases.waits();
     }
 
+    /** Returns the length of the longest queue. A queue that no wait has joined lately may be overlooked. */
+    public int waitersPerResource() {
+        return leases.longestQueue();
+    }
+
     /** Returns the number of clients in the response cache. */
     public int clients() {
         return cache.size();
@@ -395,6 +400,11 @@ public final class LeaseTable {
     /** Returns the number of watches. */
     public int watches() {
         return watches.size();
+    }
+
+    /** Returns the number of watches in the session that has the most. */
+    public int watchesPerSession() {
+        return watches.mostPerSession();
     }
 
     /** Returns the number of lease events so far, watched or not. */

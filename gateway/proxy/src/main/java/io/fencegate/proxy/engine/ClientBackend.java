@@ -111,6 +111,10 @@ public final class ClientBackend implements Backend {
         counters.set(ProxyCounter.PARTITIONS_UNREACHABLE, monitor.unreachablePartitions());
         counters.set(ProxyCounter.PRINCIPALS, logins.sessionsInUse());
         counters.set(ProxyCounter.PRINCIPALS_MAX, context.limits.sessionsMax());
+        counters.set(ProxyCounter.APPEND_BYTES, context.appends.used());
+        counters.set(ProxyCounter.APPEND_BYTES_MAX, context.limits.appendBytesMax());
+        counters.set(ProxyCounter.READ_BYTES, context.reads.used());
+        counters.set(ProxyCounter.READ_BYTES_MAX, context.limits.readBytesMax());
     }
 
     Session ownSession() {

@@ -27,6 +27,10 @@ final class MemoryBudget {
         bytes -= amount;
     }
 
+    long used() {
+        return bytes;
+    }
+
     Failure overloaded() {
         return Failures.overloaded("The " + users + " in progress use all of their memory: bytesMax=" + bytesMax);
     }

@@ -23,7 +23,11 @@ public enum ProxyCounter {
     PARTITIONS_UNREACHABLE(true, "Partitions whose gateway the proxy cannot reach."),
     PRINCIPALS(true, "Logged-in principals whose sessions are in use."),
     PRINCIPALS_MAX(true, "Maximum number of logged-in principals."),
-    BUFFERED_BYTES_MAX(true, "Limit on the memory that holds requests and unsent replies.");
+    BUFFERED_BYTES_MAX(true, "Limit on the memory that holds requests and unsent replies."),
+    APPEND_BYTES(true, "Memory of the appends in progress."),
+    APPEND_BYTES_MAX(true, "Limit on the memory of the appends in progress."),
+    READ_BYTES(true, "Memory of the reads and lists in progress."),
+    READ_BYTES_MAX(true, "Limit on the memory of the reads and lists in progress.");
 
     private final boolean isGauge;
     private final String help;

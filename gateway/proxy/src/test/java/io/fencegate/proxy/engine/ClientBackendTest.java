@@ -21,6 +21,8 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.proxy.metrics.ProxyCounter;
+import io.fencegate.proxy.metrics.ProxyCounters;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
@@ -413,6 +415,10 @@ class ClientBackendTest {
 
         final String large = "x".repeat(60_000);
         final Reply<Long> fits = connection.append(tickets.get(0), ANY, large);
+        final ProxyCounters counters = new ProxyCounters();
+        small.publish(counters);
+        assertEquals(large.length(), counters.get(ProxyCounter.APPEND_BYTES), 1_000);
+        assertEquals(100_000, counters.get(ProxyCounter.APPEND_BYTES_MAX));
         assertEquals("OVERLOADED", connection.append(tickets.get(0), ANY, large).verdict());
         assertEquals(0, fits.value());
         assertEquals(1, here.append(tickets.get(0), ANY, large, large, large).value());

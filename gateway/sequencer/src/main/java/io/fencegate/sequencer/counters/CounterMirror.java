@@ -31,6 +31,9 @@ public final class CounterMirror {
         add(SequencerCountersDescriptor.WAITERS_TYPE_ID, "waiters", counters::waiters);
         add(SequencerCountersDescriptor.CLIENTS_TYPE_ID, "clients", counters::clients);
         add(SequencerCountersDescriptor.WATCHES_TYPE_ID, "watches", counters::watches);
+        add(SequencerCountersDescriptor.WAITERS_PER_RESOURCE_TYPE_ID, "longest queue", counters::waitersPerResource);
+        add(SequencerCountersDescriptor.WATCHES_PER_SESSION_TYPE_ID, "most watches", counters::watchesPerSession);
+        add(SequencerCountersDescriptor.ACCESS_RULES_TYPE_ID, "access rules", counters::accessRules);
         add(SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID, "lease events", counters::leaseEvents);
         add(SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID, "egress failures", counters::egressFailures);
         add(SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID, "watches dropped", counters::watchesDropped);

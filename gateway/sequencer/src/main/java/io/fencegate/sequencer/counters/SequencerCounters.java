@@ -38,6 +38,9 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong waiters = new AtomicLong();
     private final AtomicLong clients = new AtomicLong();
     private final AtomicLong watches = new AtomicLong();
+    private final AtomicLong waitersPerResource = new AtomicLong();
+    private final AtomicLong watchesPerSession = new AtomicLong();
+    private final AtomicLong accessRules = new AtomicLong();
     private final AtomicLong sessions = new AtomicLong();
     private final AtomicLong sessionsOpened = new AtomicLong();
     private final AtomicLong sessionsRefused = new AtomicLong();
@@ -126,6 +129,21 @@ public final class SequencerCounters implements LoginCounters {
     /** Returns the number of active watches. */
     public long watches() {
         return watches.get();
+    }
+
+    /** Returns the length of the longest queue. */
+    public long waitersPerResource() {
+        return waitersPerResource.get();
+    }
+
+    /** Returns the number of watches in the session that has the most. */
+    public long watchesPerSession() {
+        return watchesPerSession.get();
+    }
+
+    /** Returns the number of access rules. */
+    public long accessRules() {
+        return accessRules.get();
     }
 
     /** Returns the number of open sessions at the applied log position. */
@@ -238,6 +256,13 @@ public final class SequencerCounters implements LoginCounters {
         clients.lazySet(clientsNow);
         watches.lazySet(watchesNow);
         leaseEvents.lazySet(leaseEventsNow);
+    }
+
+    /** Records the use of the limits that {@link #onTable} leaves out. */
+    public void onUsage(final int longestQueue, final int mostWatches, final int rules) {
+        waitersPerResource.lazySet(longestQueue);
+        watchesPerSession.lazySet(mostWatches);
+        accessRules.lazySet(rules);
     }
 
     /** Returns the cluster's feature level at this node's log position, at least 1. */

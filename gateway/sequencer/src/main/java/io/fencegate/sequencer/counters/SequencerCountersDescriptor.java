@@ -97,6 +97,18 @@ public final class SequencerCountersDescriptor {
     /** Milliseconds of log time for which grants are still withheld, or 0. */
     public static final int GRANTS_WITHHELD_TYPE_ID = 5225;
 
+    /** The size of the cluster. */
+    public static final int MEMBERS_TYPE_ID = MaintenanceCounters.MEMBERS_TYPE_ID;
+
+    /** The length of the longest queue. */
+    public static final int WAITERS_PER_RESOURCE_TYPE_ID = 5227;
+
+    /** The number of watches in the session that has the most. */
+    public static final int WATCHES_PER_SESSION_TYPE_ID = 5228;
+
+    /** Access rules. */
+    public static final int ACCESS_RULES_TYPE_ID = 5229;
+
     /** The offset of the member ID in a key. */
     static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
 
@@ -113,7 +125,7 @@ public final class SequencerCountersDescriptor {
 
     /** Returns whether a type ID belongs to a sequencer counter. */
     public static boolean isType(final int typeId) {
-        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= GRANTS_WITHHELD_TYPE_ID;
+        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= ACCESS_RULES_TYPE_ID;
     }
 
     /** Returns the member ID in a counter's key. */

@@ -295,6 +295,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public int doBackgroundWork(final long nowNs) {
         counters.onTable(table.leases(), table.waiters(), table.clients(), table.watches(), table.revision());
+        counters.onUsage(
+                table.waitersPerResource(),
+                table.watchesPerSession(),
+                table.access().rules().size());
         counters.onLimits(table.limits().current());
         counters.onGrantsWithheld(table.withheldMs(clock.logTimeMs()));
         return mirror.poll();

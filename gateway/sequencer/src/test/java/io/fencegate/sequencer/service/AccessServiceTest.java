@@ -213,4 +213,32 @@ class AccessServiceTest {
             final int rights) {
         return new AccessChange(clientId, requestId, revision, isAllowed, new AccessRule(principal, prefix, rights));
     }
+
+    @Test
+    void gaugesShowTheLongestQueueTheFullestSessionAndTheRules() {
+        fixture.term(0, timestamp);
+        open(1, "root", "root");
+        open(2, "root", "");
+        for (int client = 1; client <= 5; client++) {
+            fixture.acquire(1, next(), client, 1, 500, client <= 3 ? "orders" : "other");
+            fixture.watch(client <= 3 ? 1 : 2, next(), client, 2, "");
+        }
+        assertEquals(List.of(2L, 3L, 1L), gauges());
+
+        fixture.cancelWait(1, next(), 3, 3, 1);
+        fixture.watch(2, next(), 1, 2, "");
+        fixture.watch(2, next(), 2, 2, "");
+        assertEquals(List.of(1L, 4L, 1L), gauges());
+
+        fixture.close(2, next());
+        assertEquals(List.of(1L, 1L, 1L), gauges());
+    }
+
+    private List<Long> gauges() {
+        fixture.service.doBackgroundWork(0);
+        return List.of(
+                fixture.counters.waitersPerResource(),
+                fixture.counters.watchesPerSession(),
+                fixture.counters.accessRules());
+    }
 }

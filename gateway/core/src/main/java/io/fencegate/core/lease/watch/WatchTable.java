@@ -9,6 +9,7 @@ import io.fencegate.core.lease.order.IntrusiveList;
 import io.fencegate.core.lease.order.NameOrder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongCounterMap;
 
 /**
  * The watches, each identified by a client ID and a request ID, and the revision of the lease events. The revision
@@ -21,6 +22,8 @@ public final class WatchTable {
     private final WatchEventSink events;
     private final IntrusiveList<Watch> watches = new IntrusiveList<>();
     private final WatchEvent event = new WatchEvent();
+    private final Long2LongCounterMap countsBySession = new Long2LongCounterMap(0);
+    private int mostPerSession;
     private long numberLast;
     private long revision;
     private long eventsSent;
@@ -54,7 +57,11 @@ public final class WatchTable {
             return LeaseVerdict.TOO_MANY_WATCHES;
         }
         final Watch watch = known == null ? add(++numberLast, command, sessionId) : known;
-        watch.sessionId(sessionId);
+        if (watch.sessionId() != sessionId) {
+            count(watch.sessionId(), -1);
+            watch.sessionId(sessionId);
+            count(sessionId, 1);
+        }
         events.onWatching(watch, revision);
         return null;
     }
@@ -124,6 +131,11 @@ public final class WatchTable {
         return watches.size();
     }
 
+    /** Returns the number of watches in the session that has the most. */
+    public int mostPerSession() {
+        return mostPerSession;
+    }
+
     /** Returns how many events this table has sent to watches, as a measure of work. */
     public long eventsSent() {
         return eventsSent;
@@ -180,11 +192,16 @@ public final class WatchTable {
         if (known == null && watches.size() >= limits.current().watches()) {
             return false;
         }
-        int sessionWatches = 0;
-        for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
-            sessionWatches += watch.sessionId() == sessionId ? 1 : 0;
+        return countsBySession.get(sessionId) < limits.current().watchesPerSession();
+    }
+
+    private void count(final long sessionId, final int change) {
+        final int before = (int) countsBySession.getAndAdd(sessionId, change);
+        if (change > 0) {
+            mostPerSession = Math.max(mostPerSession, before + change);
+        } else if (before == mostPerSession) {
+            mostPerSession = (int) countsBySession.maxValue();
         }
-        return sessionWatches < limits.current().watchesPerSession();
     }
 
     private Watch add(final long number, final DecodedCommand command, final long sessionId) {
@@ -196,11 +213,13 @@ public final class WatchTable {
                 sessionId,
                 NameOrder.copy(command));
         watches.append(watch);
+        count(sessionId, 1);
         return watch;
     }
 
     private void end(final Watch watch) {
         watches.remove(watch);
+        count(watch.sessionId(), -1);
         events.onWatchEnded(watch);
     }
 }
