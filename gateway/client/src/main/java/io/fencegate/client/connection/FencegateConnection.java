@@ -54,6 +54,12 @@ public final class FencegateConnection implements AutoCloseable {
     private final ClientWarmUp warmUp;
     private final boolean hasSequencer;
 
+    static {
+        // An outage is their first use, and a class whose initialization meets a full heap stays unusable.
+        RevocationReason.values();
+        ConnectionState.values();
+    }
+
     private FencegateConnection(final ConnectionString url, final LockService service, final boolean waits) {
         this.hasSequencer = service == null;
         final Duration timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
