@@ -3,6 +3,7 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.config.ClientSettings;
@@ -11,6 +12,7 @@ import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.login.LoginFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +91,13 @@ class ClusterSecretTest {
         Files.writeString(secret, Files.readString(secret) + "0123456789abcdef0123456789abcdef\n");
         final InProcess refused = InProcess.run("keygen", "--append", secret.toString());
         assertTrue(refused.exitCode() == 2 && refused.err().contains("line=7"), refused::err);
+    }
+
+    @Test
+    void anApplicationCannotLogInWithIt() {
+        final String refusal = assertThrows(IllegalArgumentException.class, () -> LoginFile.read(secret))
+                .getMessage();
+        assertTrue(refusal.startsWith("this is a cluster's secret file"), refusal);
     }
 
     private String loginName() {

@@ -26,6 +26,11 @@ public final class LoginFile {
         final String line = SecretFile.read(file, "credentials", LENGTH_MAX)
                 .replaceAll("(?md)^[ \\t]*#.*", "")
                 .strip();
+        if (line.startsWith("fencegate-secret ")) {
+            throw new IllegalArgumentException("this is a cluster's secret file, which only servers and operators may"
+                    + " have: file=" + file + "; give a client the file from fencegate credentials FILE add NAME"
+                    + " --client LOGIN");
+        }
         final int colon = line.indexOf(':');
         if (colon < 0 || line.indexOf('\n') >= 0) {
             throw new IllegalArgumentException(
