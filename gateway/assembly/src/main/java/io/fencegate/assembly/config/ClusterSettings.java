@@ -23,8 +23,8 @@ public final class ClusterSettings {
 
     private static final int PORT_MAX = 65_500;
 
-    /** Seven heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
-    private static final String LEADER_TIMEOUT = "700ms";
+    /** Six heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
+    private static final String LEADER_TIMEOUT = "600ms";
 
     private ClusterSettings() {}
 

@@ -193,7 +193,7 @@ public final class Settings {
             "1s",
             Readers.durationMs(500, 5000),
             "Silence after which gateway members, and sequencer nodes started with --node, replace their leader;"
-                    + " 500ms to 5s, and 700ms by default with cluster.members. Raise it on every host if a slow"
+                    + " 500ms to 5s, and 600ms by default with cluster.members. Raise it on every host if a slow"
                     + " network or long pauses cause elections.");
 
     public static final Setting<Long> GATEWAY_LOG_BUDGET = new Setting<>(
