@@ -111,7 +111,9 @@ final class ComposeIT {
         }
         Await.slowlyUntil(
                 () -> servers.get(operator).toString().contains("fencegate server create"), servers::toString);
-        exec(operator, List.of("fencegate", "server", "create")).succeed();
+        // For the same reason, the command cannot find its member by the address.
+        exec(operator, List.of("fencegate", "server", "create", "--node", "hostname"))
+                .succeed();
         start(List.of());
 
         final List<String> test = services.get(proxy).at("healthcheck.test").texts();
