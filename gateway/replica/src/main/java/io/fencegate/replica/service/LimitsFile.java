@@ -43,7 +43,7 @@ public final class LimitsFile implements Agent {
                 members,
                 new TableLimits(own.resourcesMax(), own.nameBytesMax()),
                 unreported,
-                certainOf(own, unreported),
+                certainOf(own),
                 stored == null ? unreported : stored);
     }
 
@@ -80,11 +80,14 @@ public final class LimitsFile implements Agent {
                 areNamesSet(own) ? own.nameBytesMax() : byDefault * EARLIER_NAME_LENGTH);
     }
 
-    /** The operator may have raised a setting along with the upgrade, so its value says nothing about the others. */
-    private static TableLimits certainOf(final FenceLimits own, final TableLimits unreported) {
+    /**
+     * The operator may have raised a setting or chosen a larger profile along with the upgrade, so neither says anything
+     * about the others.
+     */
+    private static TableLimits certainOf(final FenceLimits own) {
         return new TableLimits(
-                own.origin() == FenceLimits.Origin.OPERATOR ? TableLimits.NO_GROWTH : unreported.resources(),
-                areNamesSet(own) ? TableLimits.NO_GROWTH : unreported.nameBytes());
+                own.origin() == FenceLimits.Origin.OPERATOR ? TableLimits.NO_GROWTH : EARLIER_RESOURCES,
+                areNamesSet(own) ? TableLimits.NO_GROWTH : EARLIER_RESOURCES * EARLIER_NAME_LENGTH);
     }
 
     private static boolean areNamesSet(final FenceLimits own) {

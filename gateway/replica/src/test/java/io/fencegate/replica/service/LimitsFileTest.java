@@ -46,10 +46,10 @@ class LimitsFileTest {
     }
 
     @Test
-    void besideAnEarlierReleaseOnlyTheOperatorsOwnValuesAreDoubted() {
+    void besideAnEarlierReleaseOnlyItsDefaultsAreTrusted() {
         assertEquals(EARLIER_DEFAULTS, besideEarlierRelease(AUTOMATIC));
         assertEquals(
-                new TableLimits(1 << 20, 32 << 20),
+                EARLIER_DEFAULTS,
                 besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64, FenceLimits.Origin.PROFILE)));
         assertEquals(new TableLimits(1, 2 << 20), besideEarlierRelease(new FenceLimits(1 << 20, 128L << 20, 64)));
         assertEquals(
