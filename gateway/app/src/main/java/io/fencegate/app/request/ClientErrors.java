@@ -1,5 +1,6 @@
 package io.fencegate.app.request;
 
+import io.fencegate.core.access.AccessTable;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
@@ -401,7 +402,7 @@ public final class ClientErrors {
                         + " fencegate sequencer access";
             case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
             case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
-            case TOO_MANY_RULES -> "the maximum number of access rules, 1,000, is reached; remove one first";
+            case TOO_MANY_RULES -> "the maximum number of access rules, " + AccessTable.RULES_MAX + ", is reached; remove one first";
             default -> "the sequencer refused the request";
         };
         return verdict + ": " + meaning;

@@ -1,5 +1,6 @@
 package io.fencegate.app.stat;
 
+import io.fencegate.core.access.AccessTable;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -89,7 +90,7 @@ final class MetricHelp {
             case "watches" -> "Active watches.";
             case "waitersPerResource" -> "Length of the longest queue.";
             case "watchesPerSession" -> "Watches in the session that has the most.";
-            case "accessRules" -> "Access rules, of which there can be 1,000.";
+            case "accessRules" -> "Access rules, of which there can be " + AccessTable.RULES_MAX + ".";
             case "watchesDropped" -> "Times that a watcher fell behind.";
             case "leaseEvents" -> "Lease events in the log so far.";
             case "egressFailures" -> "Responses that could not be sent to their client.";

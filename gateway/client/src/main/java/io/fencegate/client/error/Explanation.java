@@ -1,5 +1,6 @@
 package io.fencegate.client.error;
 
+import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
@@ -173,7 +174,7 @@ record Explanation(String problem, String advice) {
                         "Permission denied",
                         "Check the access rules, and that the client ID belongs to this principal.");
             case TOO_MANY_RULES ->
-                new Explanation("There are too many access rules", "The limit is 1,000. Remove one first.");
+                new Explanation("There are too many access rules", "The limit is " + AccessTable.RULES_MAX + ". Remove one first.");
             case BAD_RULE -> new Explanation("Invalid access rule", "Check its principal, prefix and rights.");
             case LAST_OPERATOR -> new Explanation("The change would leave no operator", "Add an operator first.");
             case LIMIT_OUT_OF_RANGE ->
