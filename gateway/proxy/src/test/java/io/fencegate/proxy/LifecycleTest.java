@@ -30,6 +30,18 @@ class LifecycleTest extends ProxyFixture {
     }
 
     @Test
+    void aClientThatClosesItsSendingSideGetsTheRepliesOfRunningCalls() throws IOException {
+        launch();
+        final RawClient client = connect().write("FG.APPEND t * a\n");
+        final Pending append = backend.expect("append t -1 [a]");
+        client.socket.shutdownOutput();
+        assertEquals("+PONG", connect().call("PING"));
+        append.succeed(0L);
+        assertEquals(":0", client.reply());
+        client.expectEnd();
+    }
+
+    @Test
     void aLeaseWhoseReplyCannotBeWrittenIsReleased() throws IOException {
         launch();
         final RawClient waiter = connect().write("FG.ACQUIRE a 50 WAIT 99999\nFG.GET a\n");

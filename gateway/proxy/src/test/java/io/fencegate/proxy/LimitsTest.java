@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each limit on a connection refuses in its own way, and spares the other connections. */
 class LimitsTest extends ProxyFixture {
@@ -71,12 +73,44 @@ class LimitsTest extends ProxyFixture {
     }
 
     @Test
-    void aFullPipelineBehindABlockedCommandIsRefused() throws IOException {
+    void requestsBeyondAFullPipelineBehindABlockedCommandAreRefused() throws IOException {
         launch();
         final RawClient client = connect().write("FG.READ a 0 BLOCK 99999\n" + "PING\n".repeat(PIPELINE_DEPTH_MAX));
+        final Pending read = backend.expect("read a 0 100 99999");
+        // This returns only if the proxy reads on, as it is more than the sockets hold.
+        client.write(encode("FG.APPEND", "t", "*", "x".repeat(MIB)).repeat(32));
+        read.succeed(List.of());
+        assertEquals("[]", client.reply());
+        for (int i = 1; i < PIPELINE_DEPTH_MAX; i++) {
+            assertEquals("+PONG", client.reply());
+        }
         client.expectError("PIPELINE_FULL");
-        client.expectEnd();
-        assertEquals(0, backend.openCallers.get());
+        client.expectError("PIPELINE_FULL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12000, false", "60000, true"})
+    void aClientThatReadsOnlyAfterSendingGetsEveryReply(final int count, final boolean isBeyondLimit)
+            throws IOException {
+        launch();
+        final Socket socket = new Socket();
+        socket.setReceiveBufferSize(4096);
+        socket.setSendBufferSize(4096);
+        final RawClient client = connect(socket);
+        final String payload = "x".repeat(1000);
+        for (int i = 0; i < count; i++) {
+            client.send("ECHO", payload);
+        }
+        assertTrue(proxy.counter(ProxyCounter.BUFFERED_BYTES) < 24 * MIB);
+
+        int refused = 0;
+        for (int i = 0; i < count; i++) {
+            final String reply = client.reply();
+            refused += reply.startsWith("-PIPELINE_FULL ") ? 1 : 0;
+            assertTrue(reply.startsWith("-PIPELINE_FULL ") || reply.equals("'" + payload + "'"), reply);
+        }
+        assertEquals(isBeyondLimit, refused > 0);
+        assertEquals("+PONG", client.call("PING"));
     }
 
     @Test

@@ -35,6 +35,10 @@ public final class Call {
         return command == Command.APPEND;
     }
 
+    public boolean isAcquire() {
+        return command == Command.ACQUIRE;
+    }
+
     public boolean isDone() {
         return outcome != null;
     }
@@ -53,7 +57,7 @@ public final class Call {
         return isLast;
     }
 
-    /** Returns the ticket of the lease that it acquired, or null. */
+    /** Returns the ticket of the lease that it acquired without a request ID, or null. */
     public String acquiredTicket() {
         return isDone() && outcome.value instanceof Acquired acquired ? acquired.ticket() : null;
     }

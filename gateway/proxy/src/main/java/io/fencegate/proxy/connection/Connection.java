@@ -22,8 +22,8 @@ final class Connection {
             new Failure("REQUEST_TIMEOUT", "a request was not complete after 30 s, so the connection is closed");
     private static final Failure PIPELINE_FULL = new Failure(
             "PIPELINE_FULL",
-            "too many requests are queued behind a blocked command, so all are cancelled and the connection is closed;"
-                    + " give WAIT and BLOCK a connection of their own");
+            "not run, because too many earlier requests await their replies; send shorter pipelines,"
+                    + " and give WAIT and BLOCK a connection of their own");
 
     /** A connection only moves down this list. */
     private enum State {
@@ -56,6 +56,7 @@ final class Connection {
     private boolean isHandshaking;
     private boolean isScheduled;
     private boolean isFlushing;
+    private boolean hasInputEnded;
     private boolean isCallerOpen = true;
     private long countedMemory;
 
@@ -63,6 +64,7 @@ final class Connection {
     private long progressNs;
 
     private long flushNs;
+    private long inputNs;
 
     /** The ticket of an acquire whose reply the socket has not taken. No call starts meanwhile. */
     private String undeliveredTicket;
@@ -77,6 +79,7 @@ final class Connection {
         isHandshaking = hasTls;
         acceptedNs = owner.nowNs();
         progressNs = acceptedNs;
+        inputNs = acceptedNs;
     }
 
     InetSocketAddress peer() {
@@ -104,15 +107,28 @@ final class Connection {
         countMemory();
     }
 
+    /** The client may have closed only its sending side, so the running calls still get their replies. */
+    void onInputEnded() {
+        hasInputEnded = true;
+        if (pipeline.isAcquiring() || undeliveredTicket != null) {
+            close();
+        } else {
+            drain();
+        }
+    }
+
     /** Takes its turn in a duty cycle, with one write to the socket. */
     void doWork() {
         isScheduled = false;
         advance();
         flush();
         if (state == State.DRAINING && !pipeline.isRunning() && writer.isEmpty()) {
-            close();
+            // A client that is still sending could lose its replies to a reset.
+            final boolean isSending = pipeline.depth() > 0;
+            stopServing(State.CLOSING);
+            end(isSending);
         } else if (state == State.CLOSING && writer.isEmpty()) {
-            linger();
+            end(true);
         } else if (state == State.ENDED) {
             owner.remove(this);
             closeCaller();
@@ -129,7 +145,7 @@ final class Connection {
             }
         } else if (isHandshaking && nowNs - acceptedNs >= STALL_TIMEOUT_NS) {
             timeOut(null, "the TLS handshake took too long");
-        } else if (writer.isWriting() && nowNs - flushNs >= STALL_TIMEOUT_NS) {
+        } else if (writer.isWriting() && Math.min(nowNs - flushNs, nowNs - inputNs) >= STALL_TIMEOUT_NS) {
             timeOut(null, "the client does not read its replies");
         } else if (state == State.OPEN) {
             checkRequestDeadlines(nowNs, quietNs, idleTimeoutNs);
@@ -138,8 +154,12 @@ final class Connection {
 
     /** Starts no more calls, and closes once the running ones have replied. A blocked one is cancelled. */
     void drain() {
-        if (state == State.LINGERING || pipeline.isBlocked()) {
+        if (state == State.LINGERING || pipeline.isBlocked() && writer.isEmpty()) {
             close();
+        } else if (pipeline.isBlocked()) {
+            stopServing(State.CLOSING);
+            closeCaller();
+            schedule();
         } else if (state == State.OPEN) {
             state = State.DRAINING;
             reader.close();
@@ -199,7 +219,8 @@ final class Connection {
         encodeReplies(nowNs);
         while (state == State.OPEN) {
             parseRequests(nowNs);
-            final Call call = writer.isFull() || undeliveredTicket != null ? null : pipeline.startNext();
+            encodeRefusals(nowNs);
+            final Call call = mayStart() ? pipeline.startNext() : null;
             if (call == null) {
                 break;
             }
@@ -214,11 +235,23 @@ final class Connection {
         reader.applyBackPressure();
     }
 
+    /** Calls run ahead of the socket only for a client that cannot read before more of its requests are taken. */
+    private boolean mayStart() {
+        return undeliveredTicket == null
+                && (!writer.isFull()
+                        || writer.isWriting()
+                                && reader.hasUnparsedInput()
+                                && !session.needsLogin()
+                                && writer.memory() < ConnectionLimits.REPLIES_MEMORY_MAX
+                                && !owner.isMemoryScarce());
+    }
+
     private void parseRequests(final long nowNs) {
         final int lengthMax = session.needsLogin()
                 ? ConnectionLimits.REQUEST_LENGTH_MAX_BEFORE_LOGIN
                 : RequestParser.REQUEST_LENGTH_MAX;
-        while (reader.hasUnparsedInput() && !isPipelineFull()) {
+        while (reader.hasUnparsedInput() && (pipeline.isRefusing() || !isPipelineFull())) {
+            inputNs = nowNs;
             final Request request = reader.next(lengthMax, nowNs);
             if (request != null) {
                 pipeline.add(new Call(request, schedule));
@@ -246,6 +279,15 @@ final class Connection {
         }
     }
 
+    private void encodeRefusals(final long nowNs) {
+        while (!writer.isFull() && pipeline.pollRefused()) {
+            progressNs = nowNs;
+            owner.encoder().wrap(writer.buffer(), session.isResp3()).error(PIPELINE_FULL);
+            owner.countReply(true);
+            schedule();
+        }
+    }
+
     private void flush() {
         if (state.compareTo(State.LINGERING) >= 0 || writer.isWriting() || writer.isEmpty()) {
             return;
@@ -261,7 +303,11 @@ final class Connection {
         if (writer.isComplete()) {
             undeliveredTicket = null;
         }
-        if (!isFlushing || !writer.isEmpty() || pipeline.depth() > 0 || reader.hasUnparsedInput()) {
+        if (!isFlushing
+                || !writer.isEmpty()
+                || pipeline.depth() > 0
+                || pipeline.isRefusing()
+                || reader.hasUnparsedInput()) {
             schedule();
         }
     }
@@ -270,10 +316,10 @@ final class Connection {
         if (session.needsLogin() && !pipeline.isRunning() && nowNs - acceptedNs >= STALL_TIMEOUT_NS) {
             timeOut(LOGIN_TIMEOUT, "it did not log in");
         } else if (reader.hasUnparsedInput()) {
-            if (pipeline.isBlocked() && quietNs >= ConnectionLimits.BLOCKED_PIPELINE_TIMEOUT_NS) {
-                owner.report(
-                        ProxyCounter.CONNECTIONS_OVER_LIMIT, peer, "its pipeline is full behind a blocked command");
-                abort(PIPELINE_FULL);
+            final boolean waitsForServers = pipeline.isRunning() && !pipeline.isBlocked();
+            if (!waitsForServers && quietNs >= ConnectionLimits.FULL_PIPELINE_TIMEOUT_NS) {
+                pipeline.startRefusing();
+                schedule();
             }
         } else if (reader.isInRequest()) {
             if (nowNs - reader.requestStartNs() >= STALL_TIMEOUT_NS) {
@@ -302,6 +348,14 @@ final class Connection {
         }
         reader.close();
         countMemory();
+    }
+
+    private void end(final boolean mayBeSending) {
+        if (mayBeSending && !hasInputEnded) {
+            linger();
+        } else {
+            close();
+        }
     }
 
     private void linger() {

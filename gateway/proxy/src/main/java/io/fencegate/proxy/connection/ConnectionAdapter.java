@@ -5,6 +5,7 @@ import io.fencegate.proxy.metrics.ProxyCounter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.nio.channels.ClosedChannelException;
@@ -32,6 +33,9 @@ final class ConnectionAdapter extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            connection.onInputEnded();
+        }
         if (!(event instanceof SslHandshakeCompletionEvent handshake)) {
             return;
         }

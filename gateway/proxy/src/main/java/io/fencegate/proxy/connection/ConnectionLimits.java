@@ -10,18 +10,21 @@ import java.util.concurrent.TimeUnit;
  * @param memoryMax the bytes of requests and replies that all connections together may hold
  */
 public record ConnectionLimits(int connections, long idleTimeoutNs, long memoryMax) {
-    /** A connection with this many requests that await their replies is not read. */
+    /** A connection with this many requests that await their replies is read only as those are done. */
     public static final int PIPELINE_DEPTH_MAX = 1024;
 
-    /** Nor is one whose requests take this much memory. */
+    /** So is one whose requests take this much memory. */
     static final int PIPELINE_MEMORY_MAX = 2 * 1024 * 1024;
 
     /** The limit instead while half of {@code memoryMax} is in use. */
     static final int PIPELINE_MEMORY_MAX_IF_SCARCE = 64 * 1024;
 
+    /** The unsent replies of a client that sends a long pipeline before it reads. */
+    static final int REPLIES_MEMORY_MAX = 16 * 1024 * 1024;
+
     static final int REQUEST_LENGTH_MAX_BEFORE_LOGIN = 4 * 1024;
 
-    /** The most bytes for one read or write of a socket in a duty cycle. This many unsent bytes stop a pipeline. */
+    /** The most bytes for one read or write of a socket in a duty cycle. This many unsent bytes stop a short pipeline. */
     static final int CHUNK_LENGTH = 64 * 1024;
 
     /** The most calls that a connection starts before the others have their turn. */
@@ -30,8 +33,8 @@ public record ConnectionLimits(int connections, long idleTimeoutNs, long memoryM
     /** The time for the TLS handshake and a required login, for sending a request, and for reading a chunk. */
     static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long a blocked connection may stay unread, which would hide its disconnect. */
-    static final long BLOCKED_PIPELINE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a full pipeline may wait for its client or a blocked command, before further requests are refused. */
+    static final long FULL_PIPELINE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long input is discarded after the last reply. A close with unread input could destroy that reply. */
     static final long LINGER_NS = TimeUnit.SECONDS.toNanos(2);

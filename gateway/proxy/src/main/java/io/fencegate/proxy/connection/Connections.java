@@ -141,10 +141,12 @@ public final class Connections {
         counters.set(ProxyCounter.BUFFERED_BYTES, memory);
     }
 
+    boolean isMemoryScarce() {
+        return memory > limits.memoryMax() / 2;
+    }
+
     int pipelineMemoryMax() {
-        return memory > limits.memoryMax() / 2
-                ? ConnectionLimits.PIPELINE_MEMORY_MAX_IF_SCARCE
-                : ConnectionLimits.PIPELINE_MEMORY_MAX;
+        return isMemoryScarce() ? ConnectionLimits.PIPELINE_MEMORY_MAX_IF_SCARCE : ConnectionLimits.PIPELINE_MEMORY_MAX;
     }
 
     /** Closes connections until the rest fit. Making them wait instead would let stalled clients delay the others. */

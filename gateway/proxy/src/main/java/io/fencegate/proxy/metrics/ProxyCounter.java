@@ -9,7 +9,7 @@ public enum ProxyCounter {
     CONNECTIONS_ACCEPTED(false, "Connections that were accepted."),
     CONNECTIONS_REFUSED(false, "Connections that were refused at the connection limit."),
     CONNECTIONS_TIMED_OUT(false, "Connections closed for a stalled handshake, login, request or reader."),
-    CONNECTIONS_OVER_LIMIT(false, "Connections closed for a full pipeline or a lack of memory."),
+    CONNECTIONS_OVER_LIMIT(false, "Connections closed for a lack of memory."),
     CONNECTIONS_FAILED(false, "Connections closed after an unexpected exception."),
     COMMANDS(false, "Commands that got a reply."),
     COMMAND_ERRORS(false, "Commands whose reply was an error."),
