@@ -40,12 +40,13 @@ import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** A new self-signed certificate for the loopback address, with its key. */
+/** A new certificate with its key; by default self-signed, and for the loopback address. */
 final class TestCertificate {
     private static final int EC_BITS = 256;
 
     private final KeyPair keys;
     private final byte[] encoded;
+    private final X500Name name = new X500Name("CN=" + UUID.randomUUID());
 
     TestCertificate() throws GeneralSecurityException, IOException {
         this("EC", Instant.now().plus(Duration.ofDays(1)));
@@ -53,6 +54,18 @@ final class TestCertificate {
 
     /** {@code algorithm} is RSA or EC. */
     TestCertificate(final String algorithm, final Instant expiry) throws GeneralSecurityException, IOException {
+        this(
+                algorithm,
+                expiry,
+                null,
+                new GeneralName(
+                        GeneralName.iPAddress,
+                        ProxyFixture.LOOPBACK.getAddress().getHostAddress()));
+    }
+
+    /** It is valid for two days. A null issuer makes it self-signed; any other must have the same algorithm. */
+    TestCertificate(final String algorithm, final Instant expiry, final TestCertificate issuer, final GeneralName host)
+            throws GeneralSecurityException, IOException {
         final boolean isRsa = algorithm.equals("RSA");
         final KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         generator.initialize(isRsa ? 2048 : EC_BITS);
@@ -60,9 +73,9 @@ final class TestCertificate {
         final AlgorithmIdentifier signedWith = isRsa
                 ? new AlgorithmIdentifier(PKCSObjectIdentifiers.sha256WithRSAEncryption, DERNull.INSTANCE)
                 : new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-        final TBSCertificate body = body(signedWith, expiry);
+        final TBSCertificate body = body(signedWith, expiry, issuer == null ? name : issuer.name, host);
         final Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "SHA256withECDSA");
-        signature.initSign(keys.getPrivate());
+        signature.initSign((issuer == null ? keys : issuer.keys).getPrivate());
         signature.update(body.getEncoded());
         encoded = new DERSequence(new ASN1Encodable[] {body, signedWith, new DERBitString(signature.sign())})
                 .getEncoded();
@@ -116,18 +129,15 @@ final class TestCertificate {
         return context;
     }
 
-    private TBSCertificate body(final AlgorithmIdentifier signedWith, final Instant expiry) throws IOException {
+    private TBSCertificate body(
+            final AlgorithmIdentifier signedWith, final Instant expiry, final X500Name issuer, final GeneralName host)
+            throws IOException {
         final ExtensionsGenerator extensions = new ExtensionsGenerator();
-        final String loopback = ProxyFixture.LOOPBACK.getAddress().getHostAddress();
-        extensions.addExtension(
-                Extension.subjectAlternativeName,
-                false,
-                new GeneralNames(new GeneralName(GeneralName.iPAddress, loopback)));
-        final X500Name name = new X500Name("CN=" + UUID.randomUUID());
+        extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(host));
         final V3TBSCertificateGenerator body = new V3TBSCertificateGenerator();
         body.setSerialNumber(new ASN1Integer(1));
         body.setSignature(signedWith);
-        body.setIssuer(name);
+        body.setIssuer(issuer);
         body.setSubject(name);
         body.setStartDate(new Time(Date.from(expiry.minus(Duration.ofDays(2)))));
         body.setEndDate(new Time(Date.from(expiry)));

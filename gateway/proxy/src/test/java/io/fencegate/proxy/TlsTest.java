@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
+import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,39 @@ class TlsTest extends ProxyFixture {
         awaitCounter(ProxyCounter.TLS_RELOADS, 1);
         assertEquals("+PONG", connect(next, null).call("PING"));
         assertEquals("+PONG", old.call("PING"));
+    }
+
+    @Test
+    void aChainThatClientsWouldRejectDoesNotReplaceAWorkingOne() throws Exception {
+        final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        final GeneralName host = new GeneralName(GeneralName.dNSName, "gate.example");
+        final TestCertificate authority = new TestCertificate("EC", tomorrow, new TestCertificate(), host);
+        // One file has the key and the chain, so that they change together.
+        keyFile = certificateFile;
+        install(new TestCertificate("EC", tomorrow, authority, host), authority);
+        launch(config(null, 10));
+
+        final GeneralName other = new GeneralName(GeneralName.dNSName, "other.example");
+        final TestCertificate expired = new TestCertificate("EC", Instant.now().minusSeconds(60), authority, host);
+        final List<List<TestCertificate>> rejected = List.of(
+                List.of(new TestCertificate("EC", tomorrow, authority, host)),
+                List.of(new TestCertificate("EC", tomorrow.plus(Duration.ofDays(2)), authority, host), authority),
+                List.of(new TestCertificate("EC", tomorrow, authority, other), authority),
+                List.of(new TestCertificate("EC", tomorrow, expired, host), expired, authority),
+                List.of(new TestCertificate("EC", tomorrow, authority, host), new TestCertificate()));
+        for (int i = 0; i < rejected.size(); i++) {
+            install(rejected.get(i).toArray(TestCertificate[]::new));
+            awaitCounter(ProxyCounter.TLS_RELOAD_FAILURES, i + 1);
+            assertEquals(0, proxy.counter(ProxyCounter.TLS_RELOADS));
+        }
+
+        final GeneralName wildcard = new GeneralName(GeneralName.dNSName, "*.example");
+        install(new TestCertificate("EC", tomorrow, authority, wildcard), authority);
+        awaitCounter(ProxyCounter.TLS_RELOADS, 1);
+    }
+
+    private void install(final TestCertificate... chain) throws IOException {
+        write(keyFile, Stream.of(chain).map(TestCertificate::certificatePem).reduce(chain[0].keyPem(), String::concat));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.fencegate.proxy.tls;
 
 import io.fencegate.client.login.SecretFile;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.codecs.text.TextFiles;
 import io.fencegate.codecs.text.UnusableFileException;
 import io.netty.handler.ssl.ClientAuth;
@@ -50,6 +51,14 @@ final class TlsMaterial {
 
     Instant expiry() {
         return chain().get(0).getNotAfter().toInstant();
+    }
+
+    /** Throws if clients that accept the current certificate would reject this one. */
+    void checkReplaces(final TlsMaterial current) {
+        ChainCheck.regression(current.chain(), chain(), Instant.now()).ifPresent(reason -> {
+            throw new IllegalArgumentException(CERTIFICATE + files.certificate() + " " + NameText.printable(reason)
+                    + ", so clients would reject it; if that is intended, restart the proxy");
+        });
     }
 
     SslContext newContext() {

@@ -73,6 +73,7 @@ public final class TlsServer implements AutoCloseable {
         try {
             final TlsMaterial material = new TlsMaterial(files);
             if (!material.isSameAs(loaded)) {
+                material.checkReplaces(loaded);
                 load(material);
                 counters.increment(ProxyCounter.TLS_RELOADS);
                 LOG.info("reloaded the TLS files: certificate={} expires={}", files.certificate(), material.expiry());

@@ -1,0 +1,114 @@
+package io.fencegate.proxy.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPublicKey;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds out why clients that accept one certificate chain would reject the next. It cannot know whom they trust. */
+final class ChainCheck {
+    private static final Set<String> SERVER_USAGES = Set.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
+    private static final Set<Integer> DNS_AND_IP_NAMES = Set.of(2, 7);
+    private static final int RSA_BITS_MIN = 2048;
+
+    private ChainCheck() {}
+
+    /** Returns the reason, or nothing. Any chain may replace one that has expired. */
+    static Optional<String> regression(
+            final List<X509Certificate> current, final List<X509Certificate> next, final Instant now) {
+        if (current.get(0).getNotAfter().toInstant().isBefore(now)) {
+            return Optional.empty();
+        }
+        try {
+            // Clients evidently put up with a flaw that the current chain has.
+            final Optional<String> flaw = flaw(next, now);
+            if (flaw.isPresent() && !flaw.equals(flaw(current, now))) {
+                return flaw;
+            }
+            if (isIntermediateLost(current, next)) {
+                return Optional.of("lacks the intermediate certificate of "
+                        + last(next).getIssuerX500Principal().getName());
+            }
+            final Set<String> names = names(next.get(0));
+            return names(current.get(0)).stream()
+                    .filter(name -> !names.contains(name) && !names.contains(name.replaceFirst("^[^.]+", "*")))
+                    .findFirst()
+                    .map(name -> "lacks the host name " + name);
+        } catch (final CertificateParsingException invalid) {
+            return Optional.of("has an invalid extension");
+        }
+    }
+
+    private static Optional<String> flaw(final List<X509Certificate> chain, final Instant now)
+            throws CertificateParsingException {
+        for (final X509Certificate certificate : chain) {
+            final Instant from = certificate.getNotBefore().toInstant();
+            final Instant until = certificate.getNotAfter().toInstant();
+            if (now.isBefore(from) || now.isAfter(until)) {
+                return Optional.of("has a certificate that is valid only from " + from + " to " + until);
+            }
+        }
+        for (int i = 1; i < chain.size(); i++) {
+            if (!isSignedBy(chain.get(i - 1), chain.get(i))) {
+                return Optional.of("has a certificate that the next one in the file has not signed");
+            }
+        }
+        final X509Certificate leaf = chain.get(0);
+        final List<String> usages = leaf.getExtendedKeyUsage();
+        if (usages != null && usages.stream().noneMatch(SERVER_USAGES::contains)) {
+            return Optional.of("is not for TLS servers");
+        }
+        if (leaf.getPublicKey() instanceof RSAPublicKey key && key.getModulus().bitLength() < RSA_BITS_MIN) {
+            return Optional.of("has an RSA key of fewer than " + RSA_BITS_MIN + " bits");
+        }
+        return leaf.getSigAlgName().matches("(?i)(MD5|SHA1)with.*")
+                ? Optional.of("is signed with " + leaf.getSigAlgName())
+                : Optional.empty();
+    }
+
+    /** The file may be half written, or be a leaf's file in place of the whole chain's. */
+    private static boolean isIntermediateLost(final List<X509Certificate> current, final List<X509Certificate> next) {
+        final List<X509Certificate> intermediates = current.stream()
+                .skip(1)
+                .filter(certificate -> !isSignedBy(certificate, certificate))
+                .toList();
+        final X509Certificate top = last(next);
+        if (intermediates.isEmpty()
+                || isSignedBy(top, top)
+                || top.getIssuerX500Principal().equals(last(current).getIssuerX500Principal())) {
+            return false;
+        }
+        return next.size() == 1 || intermediates.stream().anyMatch(intermediate -> isSignedBy(top, intermediate));
+    }
+
+    private static boolean isSignedBy(final X509Certificate certificate, final X509Certificate issuer) {
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (final GeneralSecurityException other) {
+            return false;
+        }
+    }
+
+    private static Set<String> names(final X509Certificate certificate) throws CertificateParsingException {
+        final Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
+        final Set<String> names = new HashSet<>();
+        for (final List<?> name : alternatives == null ? List.<List<?>>of() : alternatives) {
+            if (DNS_AND_IP_NAMES.contains(name.get(0))) {
+                names.add(name.get(1).toString().toLowerCase(Locale.ROOT));
+            }
+        }
+        return names;
+    }
+
+    private static X509Certificate last(final List<X509Certificate> chain) {
+        return chain.get(chain.size() - 1);
+    }
+}
