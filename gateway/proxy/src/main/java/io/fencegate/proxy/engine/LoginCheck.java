@@ -3,6 +3,8 @@ package io.fencegate.proxy.engine;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.client.session.lease.LeaseCommand;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -12,17 +14,16 @@ final class LoginCheck {
     private LoginCheck() {}
 
     /**
-     * Returns a client that the sequencer and at least one gateway have admitted, and that none has refused. A
-     * partition that is down checks the login when it is back.
+     * Returns a client that at least one server has admitted, and that none has refused. A server that is down checks
+     * the login when it is back, so a holder can append without the sequencer, and renew without the gateways.
      *
-     * @throws FencegateException if a server refuses, or does not respond in time
+     * @throws FencegateException if a server refuses, or none responds in time
      */
     static FencegateClient connect(final ClientConfig config) {
         final FencegateClient client = FencegateClient.connect(config);
         boolean isAdmitted = false;
         try {
-            logInAtSequencer(client);
-            logInAtGateways(client, config);
+            logIn(client, config);
             isAdmitted = true;
             return client;
         } finally {
@@ -32,30 +33,38 @@ final class LoginCheck {
         }
     }
 
-    /** Any response shows that the login has succeeded, and this query needs no rights and leaves no state. */
-    private static void logInAtSequencer(final FencegateClient client) {
-        client.keys().live();
-    }
-
-    private static void logInAtGateways(final FencegateClient client, final ClientConfig config) {
+    private static void logIn(final FencegateClient client, final ClientConfig config) {
+        final SequencerLink sequencer = client.leaseCalls().link();
         final List<GatewayLink> gateways = client.gatewayLinks();
+        // Any response shows that the login has succeeded, and this query needs no rights and leaves no state.
+        final LeaseCommand query = LeaseCommand.describeKeys(
+                client.clientId(), sequencer.engine().requestIds().next());
+        sequencer.engine().start(query, System.nanoTime());
+        gateways.forEach(gateway -> gateway.requestSession(true));
+
         final IdleStrategy idle = new SleepingMillisIdleStrategy();
         long deadlineNs = System.nanoTime() + config.callTimeoutNs();
         int admitted = 0;
-        gateways.forEach(gateway -> gateway.requestSession(true));
-        while (admitted < gateways.size()
+        while (admitted <= gateways.size()
                 && System.nanoTime() - deadlineNs < 0
                 && !Thread.currentThread().isInterrupted()) {
             idle.idle(client.poll());
+            if (query.isTimedOut() && sequencer.loginRefusal() != null) {
+                throw sequencer.unreachable(query);
+            }
             final int before = admitted;
-            admitted = countAdmitted(gateways);
-            if (before == 0 && admitted > 0) {
-                deadlineNs = System.nanoTime() + config.attemptTimeoutNs();
+            final int atGateways = countAdmitted(gateways);
+            final boolean isAtSequencer = query.answer().isFinal();
+            admitted = atGateways + (isAtSequencer ? 1 : 0);
+            if (admitted > before) {
+                // The other kind of server may have another credentials file, so it gets longer than a partition.
+                deadlineNs = System.nanoTime() + config.attemptTimeoutNs() * (isAtSequencer && atGateways > 0 ? 1 : 2);
             }
         }
         if (admitted == 0) {
-            throw gateways.get(0).unreachable("during=login");
+            throw sequencer.unreachable(query);
         }
+        sequencer.engine().session().forget(query);
         gateways.forEach(gateway -> gateway.requestSession(false));
     }
 

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backend whose servers require logins, have few fences, and lack one partition. */
 @Tag("system")
@@ -109,6 +111,30 @@ class SecuredBackendTest {
         assertEquals("NOT_ALLOWED", bob.get(name).verdict());
         logIn(backend, "alice");
         assertEquals(2, backend.loginCount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void admitsALoginWhileOneKindOfServerIsDown(final boolean isSequencerDown, @TempDir final Path directory)
+            throws IOException {
+        try (SecuredServers own = new SecuredServers(directory, 1, () -> credentials, () -> credentials);
+                Backends proxies = new Backends()) {
+            final TestConnection before = proxies.connect(proxies.start(own.clientConfig()));
+            before.login("alice", SECRET).value();
+            final String ticket = before.lock("orders");
+            if (isSequencerDown) {
+                own.stopSequencer();
+            } else {
+                own.stopGateway();
+            }
+
+            final TestConnection after = proxies.connect(proxies.start(own.clientConfig()));
+            assertEquals(
+                    "WRONG_CREDENTIALS",
+                    after.login("alice", "not her secret at all").verdict());
+            after.login("alice", SECRET).value();
+            assertNull((isSequencerDown ? after.append(ticket, 0, "a") : after.renew(ticket)).failure());
+        }
     }
 
     @Test

@@ -113,6 +113,14 @@ public final class SecuredServers implements AutoCloseable {
                 .withGateway(partitions == 1 ? "aeron:ipc" : "aeron:ipc;" + udp);
     }
 
+    void stopSequencer() {
+        CloseHelper.closeAll(sequencer.nodes());
+    }
+
+    void stopGateway() {
+        gateway.close();
+    }
+
     @Override
     public void close() {
         CloseHelper.closeAll(gateway, () -> CloseHelper.closeAll(sequencer.nodes()), driver, ports);
