@@ -5,12 +5,16 @@ import static io.fencegate.proxy.RawClient.encode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.Offsets;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.proxy.FakeBackend.Pending;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Page;
 import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.StoredRecord;
 import java.io.IOException;
@@ -48,6 +52,35 @@ class CommandsTest extends ProxyFixture {
     }
 
     @Test
+    void acquiresWithARequestId() throws IOException {
+        final String id = "0123456789abcdef";
+        assertEquals(
+                "['t' '7' :4]",
+                run(
+                        "FG.ACQUIRE a 500 ID " + id,
+                        "acquire a 500 0 " + id + " 0 " + Long.MAX_VALUE,
+                        new AcquireStatus(new Acquired("t", 7, 4), 0)));
+        final String queued = "FG.ACQUIRE a 500 WAIT 20 ID " + id + " SERIAL 3 BLOCK 0";
+        assertEquals(":2", run(queued, "acquire a 500 20 " + id + " 3 0", new AcquireStatus(null, 2)));
+        assertEquals("$-1", run(queued, "acquire a 500 20 " + id + " 3 0", AcquireStatus.TAKEN));
+        assertEquals("+OK", run("FG.CANCEL a ID " + id + " SERIAL 3", "cancel a " + id + " 3", null));
+    }
+
+    @Test
+    void readsFromABookmark() throws IOException {
+        final Page page =
+                new Page(List.of(new Page.Entry(new StoredRecord(3, 7, new byte[] {'x'}), "b", true)), "b", 9);
+        assertEquals(
+                "['b' :9 [[:3 '7' 'x' 'b' :1]]]",
+                run("FG.READ a BOOKMARK " + Bookmark.at(3) + " COUNT 2 BLOCK 9", "readAfter a 3 2 9", page));
+        final Page empty = new Page(List.of(), "c", 0);
+        assertEquals("['c' :0 []]", run("FG.READ a BOOKMARK start", "readAfter a 0 100 0", empty));
+        run("FG.READ a BOOKMARK 5", "readAfter a 5 100 0", empty);
+        run("FG.READ a BOOKMARK first", "readAfter a " + Offsets.FIRST + " 100 0", empty);
+        run("FG.READ a BOOKMARK next", "readAfter a " + Offsets.NEXT + " 100 0", empty);
+    }
+
+    @Test
     void logCommands() throws IOException {
         final StoredRecord stored = new StoredRecord(3, 7, new byte[] {'\r', '\n', 0, -1});
         final String reply = "[:3 '7' '\r\n\0\u00ff']";
@@ -60,6 +93,7 @@ class CommandsTest extends ProxyFixture {
         assertEquals("+OK", run("FG.TRIM t 2", "trim t 2", null));
         assertEquals("+OK", run("FG.TRIM t 2 force", "forceTrim t 2", null));
         assertEquals("+OK", run("FG.DELETE t", "delete t", null));
+        assertEquals("+OK", run("FG.DELETE t once", "deleteOnce t", null));
     }
 
     @Test
@@ -87,7 +121,7 @@ class CommandsTest extends ProxyFixture {
                 "CLIENT SETINFO LIB-NAME x|+OK",
                 "CLIENT ID|:1",
                 "CLIENT GETNAME|$-1",
-                "COMMAND COUNT|:19",
+                "COMMAND COUNT|:20",
                 "COMMAND DOCS|[]",
                 "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
             })
@@ -111,6 +145,11 @@ class CommandsTest extends ProxyFixture {
         "FG.ACQUIRE a 9223372036854775808, MALFORMED",
         "FG.ACQUIRE a 18446744073709551617, MALFORMED",
         "FG.ACQUIRE a 1 WAIT, MALFORMED",
+        "FG.ACQUIRE a 1 ID worker-1, MALFORMED",
+        "FG.ACQUIRE a 1 WAIT 5 BLOCK 0, MALFORMED",
+        "FG.CANCEL a SERIAL 1, MALFORMED",
+        "FG.READ a BOOKMARK fgb_damaged, MALFORMED",
+        "FG.READ a BOOKMARK, MALFORMED",
         "FG.APPEND t -1 a, MALFORMED",
         "FG.READ a 0 COUNT 0, MALFORMED",
         "FG.READ a 0 COUNT 4294967297, MALFORMED",

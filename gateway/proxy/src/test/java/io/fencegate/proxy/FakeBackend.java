@@ -3,13 +3,17 @@ package io.fencegate.proxy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Page;
 import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.RequestId;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
 import io.fencegate.testsupport.Await;
@@ -135,6 +139,32 @@ final class FakeBackend implements Backend {
         }
 
         @Override
+        public void acquire(
+                final String name,
+                final long ttlMs,
+                final long waitMs,
+                final RequestId request,
+                final long blockMs,
+                final Result<AcquireStatus> result) {
+            add(result, "acquire", name, ttlMs, waitMs, request.id(), request.serial(), blockMs);
+        }
+
+        @Override
+        public void cancel(final String name, final RequestId request, final Result<Void> result) {
+            add(result, "cancel", name, request.id(), request.serial());
+        }
+
+        @Override
+        public void read(
+                final String name,
+                final Bookmark from,
+                final int count,
+                final long blockMs,
+                final Result<Page> result) {
+            add(result, "readAfter", name, from.offset(), count, blockMs);
+        }
+
+        @Override
         public void renew(final String ticket, final Result<Renewed> result) {
             add(result, "renew", ticket);
         }
@@ -177,8 +207,8 @@ final class FakeBackend implements Backend {
         }
 
         @Override
-        public void delete(final String ticket, final Result<Void> result) {
-            add(result, "delete", ticket);
+        public void delete(final String ticket, final boolean isOnce, final Result<Void> result) {
+            add(result, isOnce ? "deleteOnce" : "delete", ticket);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.fencegate.proxy.backend;
 
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
 import java.util.List;
@@ -27,9 +28,19 @@ public interface Caller {
     /** Acquires a lease and raises its fence. The value is null if the lock is still taken after the wait. */
     void acquire(String name, long ttlMs, long waitMs, Result<Acquired> result);
 
+    /**
+     * Like {@link #acquire}, but a repeat at any proxy continues the same acquire. It keeps its lease and, for a while,
+     * its place in the queue when the caller is closed. A waiter gets its position after {@code blockMs}.
+     */
+    void acquire(String name, long ttlMs, long waitMs, RequestId request, long blockMs, Result<AcquireStatus> result);
+
+    /** Ends an acquire for good: it leaves the queue, or its lease is released, or it is refused when it arrives. */
+    void cancel(String name, RequestId request, Result<Void> result);
+
     /** Renews a lease for the ticket's TTL. */
     void renew(String ticket, Result<Renewed> result);
 
+    /** Releases a lease. A repeat by another caller succeeds too, for as long as the sequencer remembers. */
     void release(String ticket, Result<Void> result);
 
     /** Appends all payloads or none, and keeps the arrays until then. The value is the first record's offset. */
@@ -44,10 +55,14 @@ public interface Caller {
      */
     void read(String name, long offset, int count, long blockMs, Result<List<StoredRecord>> result);
 
+    /** Like {@link #read(String, long, int, long, Result)}, but continues the bookmark's history, or fails. */
+    void read(String name, Bookmark from, int count, long blockMs, Result<Page> result);
+
     /** Unless it is forced, a replicated log is trimmed only at a snapshot. */
     void trim(String ticket, long before, boolean isForced, Result<Void> result);
 
-    void delete(String ticket, Result<Void> result);
+    /** With {@code isOnce}, it changes nothing if the ticket has deleted the resource before. */
+    void delete(String ticket, boolean isOnce, Result<Void> result);
 
     /** Lists the resources after a name, in byte order. Only the last page has fewer than {@code count}. */
     void list(String prefix, String after, int count, Result<List<ResourceInfo>> result);
@@ -56,7 +71,7 @@ public interface Caller {
     void holder(String name, Result<LeaseState> result);
 
     /**
-     * Ends the calls in progress, which get no result. An acquire leaves the queue, or its lease is released. Appends
+     * Ends the calls in progress, which get no result. A plain acquire leaves the queue, or its lease is released. Appends
      * may still be stored. Leases whose tickets were reported run on.
      */
     void close();

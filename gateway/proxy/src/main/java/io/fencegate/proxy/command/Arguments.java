@@ -33,6 +33,11 @@ final class Arguments {
         return isNext;
     }
 
+    /** Returns whether the next argument is a whole number, without consuming it. */
+    boolean isNumber() {
+        return remaining() > 0 && decimal(values.get(index)) >= 0;
+    }
+
     byte[] bytes() {
         if (remaining() == 0) {
             throw malformed("an argument is missing");

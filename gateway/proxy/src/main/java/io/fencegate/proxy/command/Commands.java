@@ -77,6 +77,7 @@ public final class Commands {
         switch (call.command()) {
             case APPEND -> FencegateCommands.append(session, call, arguments);
             case ACQUIRE -> FencegateCommands.acquire(session, call, arguments);
+            case CANCEL -> FencegateCommands.cancel(session, call, arguments);
             case RENEW -> FencegateCommands.renew(session, call, arguments);
             case RELEASE -> FencegateCommands.release(session, call, arguments);
             case GET -> FencegateCommands.get(session, call, arguments);

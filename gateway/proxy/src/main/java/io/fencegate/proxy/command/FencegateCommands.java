@@ -1,12 +1,19 @@
 package io.fencegate.proxy.command;
 
+import io.fencegate.client.log.Bookmark;
+import io.fencegate.client.log.Offsets;
 import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.RequestId;
+import java.nio.charset.StandardCharsets;
 
 /** The {@code FG} commands: each reads its arguments and calls the backend. */
 final class FencegateCommands {
     private static final int COUNT_DEFAULT = 100;
     private static final int READ_COUNT_MAX = 10_000;
     private static final int LIST_COUNT_MAX = 1_000;
+    private static final int ID_LENGTH_MIN = 16;
+    private static final int ID_LENGTH_MAX = 128;
+    private static final long SERIAL_MAX = (1L << 53) - 1;
 
     private FencegateCommands() {}
 
@@ -14,9 +21,37 @@ final class FencegateCommands {
         final String name = arguments.name();
         final long ttlMs = arguments.number("ttl-ms");
         final long waitMs = arguments.accept("WAIT") ? arguments.number("WAIT") : 0;
+        if (arguments.remaining() == 0) {
+            call.markBlocking(waitMs);
+            session.caller().acquire(name, ttlMs, waitMs, call.result(Replies::acquired));
+            return;
+        }
+        final RequestId request = requestId(arguments);
+        final long blockMs = arguments.accept("BLOCK") ? arguments.number("BLOCK") : Long.MAX_VALUE;
         arguments.end();
-        call.markBlocking(waitMs);
-        session.caller().acquire(name, ttlMs, waitMs, call.result(Replies::acquired));
+        call.markBlocking(Math.min(waitMs, blockMs));
+        session.caller().acquire(name, ttlMs, waitMs, request, blockMs, call.result(Replies::status));
+    }
+
+    static void cancel(final Session session, final Call call, final Arguments arguments) {
+        final String name = arguments.name();
+        final RequestId request = requestId(arguments);
+        arguments.end();
+        session.caller().cancel(name, request, call.result(Replies::ok));
+    }
+
+    private static RequestId requestId(final Arguments arguments) {
+        if (!arguments.accept("ID")) {
+            arguments.end();
+        }
+        final byte[] id = arguments.bytes();
+        // Two clients with one ID would share a lock, and a short ID is hardly random.
+        if (id.length < ID_LENGTH_MIN || id.length > ID_LENGTH_MAX) {
+            throw arguments.malformed("the ID must be random, such as a new UUID, and have " + ID_LENGTH_MIN + " to "
+                    + ID_LENGTH_MAX + " bytes");
+        }
+        final long serial = arguments.accept("SERIAL") ? arguments.number("SERIAL", 0, SERIAL_MAX) : 0;
+        return new RequestId(new String(id, StandardCharsets.ISO_8859_1), serial);
     }
 
     static void renew(final Session session, final Call call, final Arguments arguments) {
@@ -39,7 +74,8 @@ final class FencegateCommands {
 
     static void read(final Session session, final Call call, final Arguments arguments) {
         final String name = arguments.name();
-        final long offset = readOffset(arguments);
+        final Bookmark bookmark = arguments.accept("BOOKMARK") ? bookmark(arguments) : null;
+        final long offset = bookmark == null ? readOffset(arguments) : 0;
         int count = COUNT_DEFAULT;
         long blockMs = 0;
         while (arguments.remaining() > 0) {
@@ -52,7 +88,11 @@ final class FencegateCommands {
             }
         }
         call.markBlocking(blockMs);
-        session.caller().read(name, offset, count, blockMs, call.result(Replies::storedRecords));
+        if (bookmark == null) {
+            session.caller().read(name, offset, count, blockMs, call.result(Replies::storedRecords));
+        } else {
+            session.caller().read(name, bookmark, count, blockMs, call.result(Replies::records));
+        }
     }
 
     static void trim(final Session session, final Call call, final Arguments arguments) {
@@ -64,7 +104,10 @@ final class FencegateCommands {
     }
 
     static void delete(final Session session, final Call call, final Arguments arguments) {
-        session.caller().delete(session.ticket(arguments.bytes()), call.result(Replies::ok));
+        final String ticket = session.ticket(arguments.bytes());
+        final boolean isOnce = arguments.accept("ONCE");
+        arguments.end();
+        session.caller().delete(ticket, isOnce, call.result(Replies::ok));
     }
 
     static void list(final Session session, final Call call, final Arguments arguments) {
@@ -94,5 +137,22 @@ final class FencegateCommands {
             return Caller.FIRST_OFFSET;
         }
         return arguments.accept("NEXT") ? Caller.NEXT_OFFSET : arguments.number("the offset");
+    }
+
+    private static Bookmark bookmark(final Arguments arguments) {
+        if (arguments.accept("FIRST")) {
+            return Bookmark.at(Offsets.FIRST);
+        }
+        if (arguments.accept("NEXT")) {
+            return Bookmark.at(Offsets.NEXT);
+        }
+        if (arguments.isNumber()) {
+            return Bookmark.at(arguments.number("the offset"));
+        }
+        try {
+            return Bookmark.parse(arguments.text());
+        } catch (final IllegalArgumentException invalid) {
+            throw new RefusedCommandException("MALFORMED", invalid.getMessage());
+        }
     }
 }

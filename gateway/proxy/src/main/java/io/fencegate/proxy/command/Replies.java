@@ -2,7 +2,9 @@ package io.fencegate.proxy.command;
 
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
+import io.fencegate.proxy.backend.Page;
 import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.StoredRecord;
 import io.fencegate.proxy.resp.ReplyEncoder;
@@ -30,6 +32,14 @@ final class Replies {
         }
     }
 
+    static void status(final ReplyEncoder out, final AcquireStatus status) {
+        if (status.queuePosition() > 0) {
+            out.integer(status.queuePosition());
+        } else {
+            acquired(out, status.lease());
+        }
+    }
+
     static void renewed(final ReplyEncoder out, final Renewed lease) {
         out.array(2).integer(lease.remainingMs()).text(lease.ticket());
     }
@@ -46,6 +56,16 @@ final class Replies {
         out.array(records.size());
         for (final StoredRecord stored : records) {
             storedRecord(out, stored);
+        }
+    }
+
+    static void records(final ReplyEncoder out, final Page page) {
+        out.array(3).text(page.bookmark()).integer(page.nextOffset());
+        out.array(page.entries().size());
+        for (final Page.Entry entry : page.entries()) {
+            final StoredRecord stored = entry.stored();
+            out.array(5).integer(stored.offset()).token(stored.token()).bytes(stored.payload());
+            out.text(entry.bookmark()).integer(entry.isLastOfBatch() ? 1 : 0);
         }
     }
 

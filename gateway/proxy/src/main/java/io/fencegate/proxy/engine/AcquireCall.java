@@ -8,7 +8,6 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
@@ -184,7 +183,7 @@ final class AcquireCall extends Call<Acquired> {
     /** {@code isShort} is set if the renewal after a grant from the queue has failed. */
     private void onGranted(final boolean isShort) {
         if (isShort || !isAwaited() || session.ids.retireIfRebuilt(id, lease.grant())) {
-            cleanUp(ranOut(), true).release(lease.grant());
+            cleanUp(Failures.ranOut(name, ttlMs), true).release(lease.grant());
             return;
         }
         step = Step.OPENING;
@@ -196,7 +195,7 @@ final class AcquireCall extends Call<Acquired> {
     private void onOpened(final long nextOffset) {
         final Grant grant = lease.grant();
         if (System.nanoTime() - lease.firstSentNs() >= TimeUnit.MILLISECONDS.toNanos(lease.remainingMs())) {
-            cleanUp(ranOut(), true).release(grant);
+            cleanUp(Failures.ranOut(name, ttlMs), true).release(grant);
             return;
         }
         session.ids.onGranted(id, grant);
@@ -225,9 +224,7 @@ final class AcquireCall extends Call<Acquired> {
             mayRetry = true;
             enter(Step.CLEANED_UP);
         } else {
-            final Failure stale = Failures.of(fenced);
-            final String cause = session.sequencer.failureOf(lease).getMessage();
-            cleanUp(new Failure(stale.verdict(), stale.message() + " Healing failed. " + cause), false)
+            cleanUp(Failures.healingFailed(fenced, session.sequencer.failureOf(lease)), false)
                     .releaseIfHeld(name);
         }
     }
@@ -255,12 +252,5 @@ final class AcquireCall extends Call<Acquired> {
         } else {
             fail(failure);
         }
-    }
-
-    private Failure ranOut() {
-        return new Failure(
-                LeaseVerdict.LEASE_LOST.name(),
-                "The lease ran out before it could be reported: resource=" + NameText.printable(name) + " ttlMs="
-                        + ttlMs + ". Retry, or use a longer TTL.");
     }
 }

@@ -37,7 +37,7 @@ public final class ClientBackend implements Backend {
     private ClientBackend(final ClientConfig config, final BackendLimits limits) {
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
-        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)));
+        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)), login.principal());
         logins = new Logins(context, config, workers);
         monitor = new ServerMonitor(own.client);
     }

@@ -1,6 +1,9 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.WaitCancelledException;
+import io.fencegate.client.fetch.ReadStart;
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.session.writer.Trim;
@@ -10,11 +13,15 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Page;
 import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.RequestId;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
 import java.util.List;
@@ -40,20 +47,32 @@ final class ClientCaller implements Caller {
 
     @Override
     public void acquire(final String name, final long ttlMs, final long waitMs, final Result<Acquired> result) {
-        if (!checkName(name, result)) {
-            return;
+        if (checkAcquire(name, ttlMs, waitMs, result)
+                && isAdmitted(scope.session.outsideReleases.refusalOf(name), result)) {
+            scope.track(new AcquireCall(scope, name, ttlMs, waitMs, result));
         }
-        if (ttlMs < LeaseLimits.TTL_MIN_MS || ttlMs > LeaseLimits.TTL_MAX_MS) {
-            result.onFailure(Failures.of(new LeaseRefusedException(LeaseVerdict.TTL_OUT_OF_RANGE, name, 0)));
-        } else if (waitMs < 0 || waitMs > LeaseLimits.WAIT_MAX_MS) {
-            result.onFailure(Failures.of(new LeaseRefusedException(LeaseVerdict.WAIT_OUT_OF_RANGE, name, 0)));
-        } else {
-            final Failure refusal = scope.session.outsideReleases.refusalOf(name);
-            if (refusal == null) {
-                scope.track(new AcquireCall(scope, name, ttlMs, waitMs, result));
-            } else {
-                result.onFailure(refusal);
-            }
+    }
+
+    @Override
+    public void acquire(
+            final String name,
+            final long ttlMs,
+            final long waitMs,
+            final RequestId request,
+            final long blockMs,
+            final Result<AcquireStatus> result) {
+        final RequestKey key = checkAcquire(name, ttlMs, waitMs, result) ? keyOf(name, request, result) : null;
+        if (key != null) {
+            scope.track(new RepeatableAcquireCall(scope, key, ttlMs, waitMs, blockMs, result));
+        }
+    }
+
+    @Override
+    public void cancel(final String name, final RequestId request, final Result<Void> result) {
+        final RequestKey key = checkName(name, result) ? keyOf(name, request, result) : null;
+        if (key != null) {
+            scope.session.requests.remove(key, Failures.of(new WaitCancelledException(name)));
+            scope.track(LeaseCommands.cancel(scope, key, result));
         }
     }
 
@@ -109,19 +128,31 @@ final class ClientCaller implements Caller {
             final int count,
             final long blockMs,
             final Result<List<StoredRecord>> result) {
-        if (!checkName(name, result)) {
+        if (!checkRead(name, count, blockMs, result)) {
             return;
         }
         if (offset < 0 && offset != FIRST_OFFSET && offset != NEXT_OFFSET) {
             result.onFailure(Failures.malformed("An offset cannot be negative: offset=" + offset));
-        } else if (count < 1) {
-            result.onFailure(Failures.malformed("The count must be positive: count=" + count));
-        } else if (blockMs < 0 || blockMs > LeaseLimits.WAIT_MAX_MS) {
-            result.onFailure(Failures.malformed("A read can block for 0 ms to 24 h: blockMs=" + blockMs));
         } else {
             final long special = offset == FIRST_OFFSET ? FetchModes.OFFSET_FIRST : FetchModes.OFFSET_NEXT;
-            scope.track(new ReadCall(scope, name, offset < 0 ? special : offset, count, blockMs, result));
+            scope.track(new OffsetReadCall(scope, name, offset < 0 ? special : offset, count, blockMs, result));
         }
+    }
+
+    @Override
+    public void read(
+            final String name, final Bookmark from, final int count, final long blockMs, final Result<Page> result) {
+        if (!checkRead(name, count, blockMs, result)) {
+            return;
+        }
+        final ReadStart start;
+        try {
+            start = ReadStart.of(name, from);
+        } catch (final IllegalArgumentException ofAnotherResource) {
+            result.onFailure(new Failure(Verdict.MALFORMED.name(), ofAnotherResource.getMessage()));
+            return;
+        }
+        scope.track(new BookmarkReadCall(scope, start, count, blockMs, result));
     }
 
     @Override
@@ -129,26 +160,26 @@ final class ClientCaller implements Caller {
         if (before < 0) {
             result.onFailure(Failures.malformed("An offset cannot be negative: before=" + before));
         } else if (isForced || before == 0) {
-            remove(ticket, new Trim(before), result);
+            remove(ticket, new Trim(before), false, result);
         } else {
             final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
             if (grant != null) {
                 final Result<Void> checked =
-                        new Callbacks<>(safe -> remove(ticket, new Trim(before), result), result::onFailure);
+                        new Callbacks<>(safe -> remove(ticket, new Trim(before), false, result), result::onFailure);
                 scope.track(new TrimCheckCall(scope, grant.resource(), before, checked));
             }
         }
     }
 
     @Override
-    public void delete(final String ticket, final Result<Void> result) {
-        remove(ticket, null, result);
+    public void delete(final String ticket, final boolean isOnce, final Result<Void> result) {
+        remove(ticket, null, isOnce, result);
     }
 
-    private void remove(final String ticket, final Trim trim, final Result<Void> result) {
+    private void remove(final String ticket, final Trim trim, final boolean isOnce, final Result<Void> result) {
         final Grant grant = grantOf(ticket, scope.session.writers.find(ticket), result);
         if (grant != null) {
-            scope.session.writers.submit(new RemovalCall(scope, grant, trim, result));
+            scope.session.writers.submit(new RemovalCall(scope, grant, trim, isOnce, result));
         }
     }
 
@@ -180,6 +211,50 @@ final class ClientCaller implements Caller {
             result.onFailure(Failures.badName("name"));
         }
         return isValid;
+    }
+
+    /** Returns false after reporting an invalid argument. */
+    private static boolean checkAcquire(
+            final String name, final long ttlMs, final long waitMs, final Result<?> result) {
+        if (!checkName(name, result)) {
+            return false;
+        }
+        final boolean isTtlValid = ttlMs >= LeaseLimits.TTL_MIN_MS && ttlMs <= LeaseLimits.TTL_MAX_MS;
+        if (isTtlValid && waitMs >= 0 && waitMs <= LeaseLimits.WAIT_MAX_MS) {
+            return true;
+        }
+        final LeaseVerdict verdict = isTtlValid ? LeaseVerdict.WAIT_OUT_OF_RANGE : LeaseVerdict.TTL_OUT_OF_RANGE;
+        result.onFailure(Failures.of(new LeaseRefusedException(verdict, name, 0)));
+        return false;
+    }
+
+    /** Returns false after reporting an invalid argument. */
+    private static boolean checkRead(final String name, final int count, final long blockMs, final Result<?> result) {
+        if (!checkName(name, result)) {
+            return false;
+        }
+        if (count < 1) {
+            result.onFailure(Failures.malformed("The count must be positive: count=" + count));
+        } else if (blockMs < 0 || blockMs > LeaseLimits.WAIT_MAX_MS) {
+            result.onFailure(Failures.malformed("A read can block for 0 ms to 24 h: blockMs=" + blockMs));
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    /** Returns false after reporting a refusal, unless that is null. */
+    private static boolean isAdmitted(final Failure refusal, final Result<?> result) {
+        if (refusal != null) {
+            result.onFailure(refusal);
+        }
+        return refusal == null;
+    }
+
+    /** Returns null after reporting that the principal has used too many IDs. */
+    private RequestKey keyOf(final String name, final RequestId request, final Result<?> result) {
+        final RequestKey key = RequestKey.of(scope.session.principal.name(), name, request);
+        return isAdmitted(scope.session.recentIds.tryUse(key.clientId()), result) ? key : null;
     }
 
     /** Returns null after reporting an invalid ticket. */

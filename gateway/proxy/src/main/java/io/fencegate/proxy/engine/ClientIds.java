@@ -160,7 +160,7 @@ final class ClientIds {
     }
 
     /** Returns whether a grant is the newest that was reported here for its name. */
-    boolean isIssued(final Grant grant) {
+    private boolean isIssued(final Grant grant) {
         final LastLease last = leases.get(grant.resource());
         return last != null && last.grant().token() == grant.token() && last.holder().value == grant.clientId();
     }

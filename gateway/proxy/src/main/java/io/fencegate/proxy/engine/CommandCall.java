@@ -98,10 +98,10 @@ final class CommandCall<T> extends Call<T> implements LeaseCommand.Owner {
         succeed(value);
     }
 
-    /** A release goes on, because its caller has no more use for the lease either way. */
+    /** A release or a cancellation goes on, because its caller has no more use for the lease either way. */
     @Override
     void abandon() {
-        if (kind != CommandKind.RELEASE) {
+        if (kind != CommandKind.RELEASE && kind != CommandKind.CANCEL_WAIT) {
             end();
         }
     }

@@ -93,6 +93,18 @@ final class Failures {
         return new Failure(LeaseVerdict.BAD_NAME.name(), "Invalid " + what + ": " + ResourceName.RULE + ".");
     }
 
+    static Failure ranOut(final String name, final long ttlMs) {
+        return new Failure(
+                LeaseVerdict.LEASE_LOST.name(),
+                "The lease ran out before it could be reported: resource=" + NameText.printable(name) + " ttlMs="
+                        + ttlMs + ". Retry, or use a longer TTL.");
+    }
+
+    static Failure healingFailed(final FencegateException fenced, final FencegateException cause) {
+        final Failure stale = of(fenced);
+        return new Failure(stale.verdict(), stale.message() + " Healing failed. " + cause.getMessage());
+    }
+
     static Failure malformed(final String problem) {
         return new Failure(Verdict.MALFORMED.name(), problem + ".");
     }

@@ -10,12 +10,14 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
+import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.Result;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
-/** Starts the calls that only the sequencer serves: renew, release and describe. */
+/** Starts the calls that only the sequencer serves: renew, release, cancel and describe. */
 final class LeaseCommands {
     private LeaseCommands() {}
 
@@ -32,17 +34,38 @@ final class LeaseCommands {
         return new CommandCall<>(scope, CommandKind.RENEW, grant.resource(), command, decoder, result).start();
     }
 
+    /** A connection that releases a lease again has not lost the first reply, so it is told that the lease has ended. */
     static Call<Void> release(final Scope scope, final Grant grant, final Result<Void> result) {
         final Session session = scope.session;
-        final LongFunction<LeaseCommand> command = session.ids.isIssued(grant)
+        final LongFunction<LeaseCommand> command = grant.token() == scope.tokenReleased
                 ? id -> LeaseCommand.release(id, grant)
-                : id -> ProxyRelease.precheck(id, grant);
+                : ProxyRelease.commandsOf(grant);
         final Function<LeaseAnswer, Void> decoder = response -> {
             check(session, grant, response, LeaseVerdict.RELEASED);
+            scope.tokenReleased = grant.token();
             return null;
         };
-        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result)
-                .followedBy(last -> ProxyRelease.after(last, grant))
+        return new CommandCall<>(scope, CommandKind.RELEASE, grant.resource(), command, decoder, result).start();
+    }
+
+    /** Cancels an acquire that has a request ID, and releases the lease if it was granted. */
+    static Call<Void> cancel(final Scope scope, final RequestKey key, final Result<Void> result) {
+        final Session session = scope.session;
+        final Function<LeaseAnswer, Void> decoder = response -> switch (response.verdict()) {
+            case CANCELLED, NOT_WAITING, RELEASED, LEASE_LOST -> null;
+            default -> throw Refusals.of(key.name(), 0, response);
+        };
+        final UnaryOperator<LeaseCommand> releaseIfGranted = last -> {
+            final LeaseAnswer response = last.answer();
+            if (response.verdict() != LeaseVerdict.NOT_WAITING || response.holder() != key.clientId()) {
+                return null;
+            }
+            final Grant grant = new Grant(key.name(), response.token(), key.clientId(), LeaseLimits.TTL_MIN_MS, 0);
+            session.writers.onLeaseEnded(grant);
+            return LeaseCommand.release(session.sequencer.engine().requestIds().next(), grant);
+        };
+        return new CommandCall<>(scope, CommandKind.CANCEL_WAIT, key.name(), key.cancellations(), decoder, result)
+                .followedBy(releaseIfGranted)
                 .start();
     }
 
@@ -58,14 +81,14 @@ final class LeaseCommands {
         return new CommandCall<>(scope, CommandKind.DESCRIBE, name, command, decoder, result).start();
     }
 
-    /** Reports the sequencer's limits to the session's {@link OutsideReleases}, which asks again after a failure. */
+    /** Reports the sequencer's limits to the session's {@link ClientQuota}, which asks again after a failure. */
     static void askLimits(final Session session) {
         final long clientId = session.client.clientId();
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLimits(clientId, id);
         final Result<SequencerLimits> result = new Callbacks<>(
                 limits -> {
                     if (limits != null) {
-                        session.outsideReleases.onLimits(
+                        session.quota.onLimits(
                                 limits.values().get(LeaseLimit.CLIENTS),
                                 limits.values().get(LeaseLimit.ANSWERS_KEPT_MS));
                     }

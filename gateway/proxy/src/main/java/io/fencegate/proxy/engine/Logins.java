@@ -6,9 +6,7 @@ import io.fencegate.client.login.Login;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +111,8 @@ final class Logins implements AutoCloseable {
     }
 
     private Account accountOf(final String principal, final String secret, final Result<Void> result) {
-        final byte[] digest = digestOf(secret);
+        // Digests have one length, so comparing them takes constant time.
+        final byte[] digest = Sha256.of(secret);
         for (final Account account : accounts) {
             if (MessageDigest.isEqual(account.digest, digest)
                     & account.login.principal().name().equals(principal)) {
@@ -134,15 +133,6 @@ final class Logins implements AutoCloseable {
         final Account account = new Account(login.requiringServerSignature().derivingKeysOn(workers::derive), digest);
         accounts.add(account);
         return account;
-    }
-
-    /** Digests have one length, so comparing them takes constant time. */
-    private static byte[] digestOf(final String secret) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
-        } catch (final NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM has SHA-256", missing);
-        }
     }
 
     /** It repeats neither argument, since a client may have swapped them. */
@@ -197,7 +187,7 @@ final class Logins implements AutoCloseable {
             workers.closeLater(client);
             return Failures.overloaded("Too many principals are logged in: max=" + sessionsMax);
         }
-        account.session = new Session(context, client);
+        account.session = new Session(context, client, account.login.principal());
         return null;
     }
 

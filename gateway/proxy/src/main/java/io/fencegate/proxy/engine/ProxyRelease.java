@@ -4,17 +4,16 @@ import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseLimits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
- * Lets the proxy that issued a ticket learn that another proxy, and not a healer, has released it. Proxies release
- * each other's tickets with a request ID that follows from the token. The issuer later repeats that command, and the
- * sequencer's cache responds with {@code RELEASED} only if a proxy's release ended the lease.
+ * Proxies release a ticket with a request ID that follows from its token. When any proxy repeats that command, the
+ * sequencer's cache responds with {@code RELEASED} only if a proxy's release ended the lease. So a resent release
+ * succeeds, and the proxy that issued a ticket can learn that no healer has released it.
  */
 final class ProxyRelease {
     /** Odd, so that no ID is 0. It spreads the IDs, because the sequencer refuses one just below an evicted one. */
@@ -22,37 +21,26 @@ final class ProxyRelease {
 
     private ProxyRelease() {}
 
-    /** Returns the first command of a release of another proxy's ticket, which shows whether the lease is live. */
-    static LeaseCommand precheck(final long requestId, final Grant grant) {
-        return LeaseCommand.renew(requestId, grant, LeaseLimits.TTL_MIN_MS);
-    }
-
-    /**
-     * Returns the command that follows a response in a release that began with {@link #precheck}, or null. Without that
-     * check, a second release of the ticket would get the cached response of the first.
-     */
-    static LeaseCommand after(final LeaseCommand command, final Grant grant) {
-        return command.answer().verdict() == LeaseVerdict.RENEWED ? commandOf(grant) : null;
+    /** Returns the commands of one release, for a {@link CommandCall}. */
+    static LongFunction<LeaseCommand> commandsOf(final Grant grant) {
+        // The sequencer refuses the ID if it has just evicted that response. The repeat then needs a new one.
+        final Deque<LeaseCommand> first =
+                new ArrayDeque<>(List.of(LeaseCommand.release(grant.token() * SPREAD, grant)));
+        return requestId -> first.isEmpty() ? LeaseCommand.release(requestId, grant) : first.remove();
     }
 
     /** Asks the sequencer how a lease has ended, and reports that to the session's client IDs. */
     static void askHowEnded(final Session session, final ClientIds.Id id, final Grant ended) {
-        // The sequencer refuses the ID if it has just evicted that response. The repeat then needs a new one.
-        final Deque<LeaseCommand> first = new ArrayDeque<>(List.of(commandOf(ended)));
         new CommandCall<LeaseAnswer>(
                         session.background,
                         CommandKind.RELEASE,
                         ended.resource(),
-                        requestId -> first.isEmpty() ? LeaseCommand.release(requestId, ended) : first.remove(),
+                        commandsOf(ended),
                         Function.identity(),
                         new Callbacks<>(
                                 response -> session.ids.onEndKnown(
                                         id, ended.resource(), response.verdict(), response.end()),
                                 failure -> session.ids.retire(id)))
                 .start();
-    }
-
-    private static LeaseCommand commandOf(final Grant grant) {
-        return LeaseCommand.release(grant.token() * SPREAD, grant);
     }
 }

@@ -1,62 +1,70 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.client.session.reader.FetchCursor;
-import io.fencegate.client.session.reader.LogPosition;
 import io.fencegate.client.session.reader.RecordQueue;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Reads a page of records. A blocked read follows the resource, and ends with a linearizable fetch, because a dead
  * gateway is as silent as one without new records.
+ *
+ * @param <T> the page
  */
-final class ReadCall extends CursorCall<List<StoredRecord>> {
+abstract class ReadCall<T> extends CursorCall<T> {
     private static final int PAGE_LENGTH = 1 << 20;
 
-    /** Counted for each record, so that empty ones fill a page too. */
-    private static final int RECORD_OVERHEAD_LENGTH = 64;
+    final int count;
 
-    private final List<StoredRecord> page = new ArrayList<>();
-    private final int count;
+    private final int recordOverheadLength;
     private final long blockEndNs;
+
     private boolean isFollowing;
+    private int size;
     private long length;
 
-    /** The offset is a record's, or one of the {@link FetchModes}. */
+    /** The overhead is counted for each record, so that empty ones fill a page too. The subclass starts the fetch. */
     ReadCall(
             final Scope scope,
             final String name,
-            final long offset,
             final int count,
             final long blockMs,
-            final Result<List<StoredRecord>> result) {
+            final int recordOverheadLength,
+            final Result<T> result) {
         super(scope, name, result);
         this.count = count;
+        this.recordOverheadLength = recordOverheadLength;
         isFollowing = blockMs > 0;
         blockEndNs = startNs + TimeUnit.MILLISECONDS.toNanos(blockMs);
-        fetch(LogPosition.at(offset), isFollowing, count);
         wake();
     }
+
+    /** Adds the queue's current record to the page. */
+    abstract void add(StoredRecord stored, RecordQueue records);
+
+    abstract T page();
+
+    /** Replaces the cursor with one that continues at the same place, and does not follow. */
+    abstract void fetchRest(FetchCursor cursor);
 
     @Override
     void onRecords(final RecordQueue records) {
         while (records.next()) {
             final byte[] payload = new byte[records.payloadLength()];
             records.buffer().getBytes(records.payloadOffset(), payload);
-            page.add(new StoredRecord(records.offset(), records.token(), payload));
-            length += payload.length + RECORD_OVERHEAD_LENGTH;
-            if (records.isLastOfBatch() && (page.size() >= count || length >= PAGE_LENGTH)) {
-                succeed(page);
+            add(new StoredRecord(records.offset(), records.token(), payload), records);
+            size++;
+            length += payload.length + recordOverheadLength;
+            if (records.isLastOfBatch() && (size >= count || length >= PAGE_LENGTH)) {
+                succeed(page());
                 return;
             }
         }
         final FetchCursor cursor = request.cursor();
-        if (cursor.failure() == null && (cursor.isEnded() || !page.isEmpty() && !cursor.isBehind())) {
-            succeed(page);
+        if (cursor.failure() == null && (cursor.isEnded() || size > 0 && !cursor.isBehind())) {
+            succeed(page());
         } else if (isFollowing) {
             deadlineNs = context.nowNs() + context.callTimeoutNs + TimeUnit.MILLISECONDS.toNanos(FetchCursor.WAIT_MS);
             setWaiting(!cursor.isBehind());
@@ -65,21 +73,21 @@ final class ReadCall extends CursorCall<List<StoredRecord>> {
 
     /** The records so far are whole batches. The next read meets the failure again, if it lasts. */
     @Override
-    void onFailed(final Failure failure) {
-        if (page.isEmpty()) {
+    final void onFailed(final Failure failure) {
+        if (size == 0) {
             fail(failure);
         } else {
-            succeed(page);
+            succeed(page());
         }
     }
 
     @Override
-    long keptLength() {
+    final long keptLength() {
         return length;
     }
 
     @Override
-    void work(final long nowNs) {
+    final void work(final long nowNs) {
         if (isEnded()) {
             return;
         }
@@ -88,14 +96,10 @@ final class ReadCall extends CursorCall<List<StoredRecord>> {
             return;
         }
         if (isFollowing && nowNs >= blockEndNs) {
-            final FetchCursor cursor = request.cursor();
             isFollowing = false;
             setWaiting(false);
             deadlineNs = Math.min(deadlineNs, nowNs + context.callTimeoutNs);
-            fetch(
-                    new LogPosition(cursor.offsetToDeliver(), cursor.incarnation(), 0, 0, cursor.gateway()),
-                    false,
-                    count);
+            fetchRest(request.cursor());
         }
         wakeBy(isFollowing ? Math.min(blockEndNs, deadlineNs) : deadlineNs);
     }

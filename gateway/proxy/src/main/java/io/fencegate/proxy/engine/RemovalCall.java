@@ -1,6 +1,7 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriterSession;
@@ -13,13 +14,26 @@ final class RemovalCall extends WriterCall<Void> {
     /** Null for a deletion. */
     private final Trim trim;
 
-    RemovalCall(final Scope scope, final Grant grant, final Trim trim, final Result<Void> result) {
+    private final boolean isOnce;
+
+    /** With {@code isOnce}, a deletion succeeds without effect if its token has deleted the resource before. */
+    RemovalCall(
+            final Scope scope, final Grant grant, final Trim trim, final boolean isOnce, final Result<Void> result) {
         super(scope, grant, result);
         this.trim = trim;
+        this.isOnce = isOnce;
     }
 
     @Override
     long offer(final WriterSession writer, final GatewayLink gateway, final UnsafeBuffer view) {
+        if (isOnce && writer.window().size() > 0) {
+            return OfferCode.BACK_PRESSURED;
+        }
+        // A record takes a sequence and an offset, and a deletion takes a sequence and resets the offsets.
+        if (isOnce && writer.sequenceAcknowledged() > writer.offsetNext()) {
+            succeed(null);
+            return 0;
+        }
         final SessionPort port = gateway.portForOffer(writer);
         return trim == null ? writer.offerDeletion(port) : writer.offer(port, trim);
     }
@@ -31,7 +45,8 @@ final class RemovalCall extends WriterCall<Void> {
 
     @Override
     boolean onInDoubt(final String cause) {
-        fail(Failures.inDoubt(trim == null ? "deletion" : "trim", grant, cause, "List the resource to find out."));
+        final String advice = isOnce || trim != null ? "Repeat it." : "Repeat it with ONCE, or list the resource.";
+        fail(Failures.inDoubt(trim == null ? "deletion" : "trim", grant, cause, advice));
         return false;
     }
 }

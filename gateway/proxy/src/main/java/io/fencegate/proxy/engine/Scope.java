@@ -4,6 +4,9 @@ package io.fencegate.proxy.engine;
 final class Scope {
     Session session;
 
+    /** The token of the lease that it has released last, or 0. */
+    long tokenReleased;
+
     /** The call in progress, or null. Writes are not tracked: their writer drops them by itself. */
     private Call<?> current;
 

@@ -3,6 +3,7 @@ package io.fencegate.proxy.engine;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.core.access.Principal;
 import java.util.concurrent.TimeUnit;
 
 /** One principal's client, which all of its connections share. */
@@ -21,7 +22,11 @@ final class Session {
     final FencegateClient client;
     final SequencerLink sequencer;
     final ClientThread thread;
+    final Principal principal;
+    final ClientQuota quota;
     final OutsideReleases outsideReleases;
+    final RecentIds recentIds;
+    final OpenRequests requests = new OpenRequests(this);
     final ClientIds ids;
     final SequencerCommands commands;
     final LeaseWriters writers;
@@ -37,13 +42,16 @@ final class Session {
     private long usedNs;
     private long pollDueNs;
 
-    Session(final BackendContext context, final FencegateClient client) {
+    Session(final BackendContext context, final FencegateClient client, final Principal principal) {
         this.context = context;
         this.client = client;
+        this.principal = principal;
         sequencer = client.leaseCalls().link();
         sequencer.engine().window(ACQUIRES_IN_FLIGHT_MAX);
         thread = client.gatewayLinks().get(0).thread();
-        outsideReleases = new OutsideReleases(context::nowNs, () -> LeaseCommands.askLimits(this));
+        quota = new ClientQuota(context::nowNs, () -> LeaseCommands.askLimits(this));
+        outsideReleases = new OutsideReleases(quota);
+        recentIds = new RecentIds(quota, this::endSequencerSession);
         ids = new ClientIds(
                 outsideReleases, this::endSequencerSession, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
         commands = new SequencerCommands(sequencer.engine());
@@ -88,7 +96,7 @@ final class Session {
     }
 
     boolean isInUse() {
-        return connections > 0 || calls > 0;
+        return connections > 0 || calls > 0 || requests.hasAbsentWaiters();
     }
 
     /** Whether it has been unused for long enough, and keeps no fence of a lease that may be live. */

@@ -27,7 +27,8 @@ class ClientIdsTest {
     private long nowNs;
     private LeaseEnd end = LeaseEnd.EXPIRED;
     private final Queue<Runnable> responses = new ArrayDeque<>();
-    private final OutsideReleases outsideReleases = new OutsideReleases(() -> nowNs, this::askLimits);
+    private final ClientQuota quota = new ClientQuota(() -> nowNs, this::askLimits);
+    private final OutsideReleases outsideReleases = new OutsideReleases(quota);
     private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
     private long token;
 
@@ -42,7 +43,7 @@ class ClientIdsTest {
     }
 
     private void askLimits() {
-        outsideReleases.onLimits(clients, ANSWERS_KEPT_MS);
+        quota.onLimits(clients, ANSWERS_KEPT_MS);
     }
 
     private void askHowEnded(final ClientIds.Id id, final Grant ended) {

@@ -1,10 +1,14 @@
 package io.fencegate.proxy.engine;
 
+import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.Page;
 import io.fencegate.proxy.backend.Renewed;
+import io.fencegate.proxy.backend.RequestId;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
 import io.fencegate.testsupport.Await;
@@ -83,7 +87,23 @@ record TestConnection(Backends backends, Caller caller) {
     }
 
     Reply<Void> delete(final String ticket) {
-        return call(result -> caller.delete(ticket, result));
+        return call(result -> caller.delete(ticket, false, result));
+    }
+
+    Reply<Void> deleteOnce(final String ticket) {
+        return call(result -> caller.delete(ticket, true, result));
+    }
+
+    Reply<AcquireStatus> acquire(final String name, final long waitMs, final RequestId request, final long blockMs) {
+        return call(result -> caller.acquire(name, TTL_MS, waitMs, request, blockMs, result));
+    }
+
+    Reply<Void> cancel(final String name, final RequestId request) {
+        return call(result -> caller.cancel(name, request, result));
+    }
+
+    Reply<Page> read(final String name, final Bookmark from, final int count, final long blockMs) {
+        return call(result -> caller.read(name, from, count, blockMs, result));
     }
 
     Reply<List<ResourceInfo>> list(final String prefix, final String after, final int count) {

@@ -63,6 +63,7 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
     private long clientId;
     private long ttlMs;
     private long waitMs;
+    private long repeatedRequestId;
     private long releaseDelayMs;
     private boolean isCancelled;
     private boolean isAbandoned;
@@ -88,6 +89,22 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
         clientId = holderId;
         ttlMs = leaseTtlMs;
         waitMs = queueWaitMs;
+        repeatedRequestId = 0;
+        work();
+    }
+
+    /** Like {@link #acquireAs}, for a request that any process may have sent before. It never gets another request ID. */
+    public void repeatAcquire(
+            final long holderId,
+            final long requestId,
+            final long leaseTtlMs,
+            final long queueWaitMs,
+            final long realNs) {
+        start(State.ACQUIRING, null, realNs);
+        clientId = holderId;
+        ttlMs = leaseTtlMs;
+        waitMs = queueWaitMs;
+        repeatedRequestId = requestId;
         work();
     }
 
@@ -241,8 +258,12 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
             return 0;
         }
         final RequestIds requestIds = engine.requestIds();
-        final LeaseCommand command = LeaseCommand.acquire(clientId, requestIds.next(), resource, ttlMs, waitMs);
+        final long requestId = repeatedRequestId == 0 ? requestIds.next() : repeatedRequestId;
+        final LeaseCommand command = LeaseCommand.acquire(clientId, requestId, resource, ttlMs, waitMs);
         acquire = new AcquireSession(command, requestIds, engine.times().callTimeoutNs());
+        if (repeatedRequestId != 0) {
+            acquire.markRepeated();
+        }
         startCommand(command);
         return 1;
     }

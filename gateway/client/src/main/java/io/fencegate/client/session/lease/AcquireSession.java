@@ -43,6 +43,11 @@ public final class AcquireSession {
         this.decisive = acquire;
     }
 
+    /** Notes that the acquire may have been sent before. It is then not replaced if the sequencer has forgotten it. */
+    public void markRepeated() {
+        isResubmitted = true;
+    }
+
     /** Requests cancellation. */
     public void giveUp() {
         isCancelRequested = true;
