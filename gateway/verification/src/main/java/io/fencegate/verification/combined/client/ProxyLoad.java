@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Holds a kept resource through the proxy, and records that in the model. One thread at a time may take a turn. */
 final class ProxyLoad {
@@ -27,6 +29,9 @@ final class ProxyLoad {
     private final int port;
     private final Random random;
     private volatile boolean mayReportRestore;
+    private String id;
+    private long serial;
+    private boolean isIdReusable;
 
     ProxyLoad(final LogModel model, final Coverage<Count> counts, final int port, final Random random) {
         this.model = model;
@@ -43,7 +48,7 @@ final class ProxyLoad {
     /** Locks, trims, appends two batches, reads and unlocks. Returns false if an injected fault explains a failure. */
     boolean tryTurn(final List<byte[]> first, final List<byte[]> second) {
         try (RespConnection proxy = new RespConnection(port, TIMEOUT_MS)) {
-            final Replies.Lock lock = Replies.lock(proxy.call("FG.ACQUIRE", model.name(), TTL_MS, "WAIT", TTL_MS));
+            final Replies.Lock lock = random.nextBoolean() ? acquire(proxy) : acquireWithId(proxy);
             if (lock == null) {
                 return false;
             }
@@ -57,6 +62,7 @@ final class ProxyLoad {
                 return false;
             }
             proxy.call("FG.RELEASE", ((List<?>) proxy.call("FG.RENEW", lock.ticket())).get(1));
+            isIdReusable = true;
             return true;
         } catch (final RespConnection.ErrorReply failed) {
             requireExpected(failed);
@@ -64,6 +70,30 @@ final class ProxyLoad {
         } catch (final IOException restarting) {
             return false;
         }
+    }
+
+    private Replies.Lock acquire(final RespConnection proxy) throws IOException {
+        id = isIdReusable ? id : null;
+        return Replies.lock(proxy.call("FG.ACQUIRE", model.name(), TTL_MS, "WAIT", TTL_MS));
+    }
+
+    /** Queues on one connection, and resends on another as after a lost reply. */
+    private Replies.Lock acquireWithId(final RespConnection proxy) throws IOException {
+        id = isIdReusable && id != null ? id : UUID.randomUUID().toString();
+        isIdReusable = false;
+        final Object[] words = {"FG.ACQUIRE", model.name(), TTL_MS, "WAIT", TTL_MS, "ID", id, "SERIAL", ++serial};
+        final Object first;
+        try (RespConnection lost = new RespConnection(port, TIMEOUT_MS)) {
+            first = lost.call(
+                    Stream.concat(Stream.of(words), Stream.of("BLOCK", 0)).toArray());
+        }
+        final Replies.Lock lock = Replies.lock(proxy.call(words));
+        if (first instanceof List<?>
+                && lock != null
+                && lock.token() < Replies.lock(first).token()) {
+            throw Checks.violation("a repeated acquire of " + model.name() + " has a lower token than the first");
+        }
+        return lock;
     }
 
     private void write(
@@ -104,6 +134,8 @@ final class ProxyLoad {
                 Replies.entries(proxy.call("FG.READ", model.name(), offsetOwn, "COUNT", READ_COUNT)),
                 offsetOwn,
                 model.offsetCertain());
+        final List<?> page = (List<?>) proxy.call("FG.READ", model.name(), "BOOKMARK", offsetOwn, "COUNT", READ_COUNT);
+        check(Replies.entries(page.get(2)), offsetOwn, model.offsetCertain());
         check(
                 List.of(Replies.entry(proxy.call("FG.GET", model.name()))),
                 model.offsetCertain() - 1,
