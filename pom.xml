@@ -46,6 +46,7 @@
         <module>gateway/integrations/etcd</module>
         <module>gateway/integrations/micrometer</module>
         <module>gateway/integrations/shedlock</module>
+        <module>gateway/integrations/jdbc</module>
         <module>gateway/integrations/spring</module>
         <module>gateway/proxy</module>
         <module>gateway/app</module>
@@ -97,10 +98,13 @@
         <!-- Spring: the starter is compiled against the older line, and tested on both. -->
         <spring-boot.version>3.5.16</spring-boot.version>
         <spring-boot-4.version>4.2.0</spring-boot-4.version>
+        <spring-jdbc.version>6.2.19</spring-jdbc.version>
         <spring-integration.version>6.5.10</spring-integration.version>
         <spring-integration-7.version>7.2.0</spring-integration-7.version>
         <!-- Jackson's annotations: only to compile the starter against Boot's Health class. -->
         <jackson-annotations.version>2.21</jackson-annotations.version>
+        <!-- MariaDB's JDBC driver: in tests only. -->
+        <mariadb.version>3.5.11</mariadb.version>
         <!-- JUnit 5: tests. -->
         <junit.version>5.14.4</junit.version>
         <!-- Jazzer: looks for bytes that a decoder does not bear, guided by what they reach. -->
@@ -251,6 +255,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-shedlock</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-jdbc</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -672,7 +681,7 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.spring,io.fencegate.spring.test</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.log,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd,io.fencegate.micrometer,io.fencegate.shedlock,io.fencegate.jdbc,io.fencegate.spring,io.fencegate.spring.test</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -735,6 +744,7 @@
                                 <include>io/fencegate/etcd/*.java</include>
                                 <include>io/fencegate/micrometer/*.java</include>
                                 <include>io/fencegate/shedlock/*.java</include>
+                                <include>io/fencegate/jdbc/*.java</include>
                                 <include>io/fencegate/spring/*.java</include>
                                 <include>io/fencegate/spring/test/*.java</include>
                                 <include>io/fencegate/client/external/*.java</include>

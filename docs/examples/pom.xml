@@ -32,12 +32,6 @@
             <version>${fencegate.version}</version>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>org.postgresql</groupId>
-            <artifactId>postgresql</artifactId>
-            <version>42.7.15</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>

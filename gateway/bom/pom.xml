@@ -83,6 +83,11 @@
             </dependency>
             <dependency>
                 <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-jdbc</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-spring-boot-starter</artifactId>
                 <version>${project.version}</version>
             </dependency>

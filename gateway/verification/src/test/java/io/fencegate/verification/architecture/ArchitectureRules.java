@@ -44,7 +44,8 @@ final class ArchitectureRules {
             Map.entry("etcd", Set.of("core.grant", "client")),
             Map.entry("micrometer", Set.of("core.grant", "client")),
             Map.entry("shedlock", Set.of("core.grant", "client")),
-            Map.entry("spring", Set.of("core.grant", "client", "micrometer", "shedlock", "testkit")),
+            Map.entry("jdbc", Set.of("core.grant", "client")),
+            Map.entry("spring", Set.of("core.grant", "client", "jdbc", "micrometer", "shedlock", "testkit")),
             Map.entry(
                     "proxy",
                     Set.of(

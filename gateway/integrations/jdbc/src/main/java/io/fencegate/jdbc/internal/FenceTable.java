@@ -1,0 +1,138 @@
+package io.fencegate.jdbc.internal;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.Set;
+
+/** The statements on {@code fencegate_fences} and on the database's named locks, for one connection. */
+public abstract class FenceTable {
+    private static final String SERIALIZATION_FAILURE = "40001";
+    private static final int MARIADB_RECORD_CHANGED = 1020;
+    private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02");
+
+    final Connection connection;
+
+    FenceTable(final Connection connection) {
+        this.connection = connection;
+    }
+
+    public static FenceTable of(final Connection connection) throws SQLException {
+        final String product = connection.getMetaData().getDatabaseProductName();
+        if ("PostgreSQL".equals(product)) {
+            return new PostgresTable(connection);
+        }
+        // MySQL's driver reports every server as MySQL.
+        if ("MariaDB".equals(product)
+                || connection.getMetaData().getDatabaseProductVersion().contains("MariaDB")) {
+            return new MariaDbTable(connection);
+        }
+        throw new SQLFeatureNotSupportedException(
+                "Fenced transactions need PostgreSQL or MariaDB: database=" + product);
+    }
+
+    /** Returns whether a new transaction may succeed where this one has failed. */
+    public static boolean isSerializationFailure(final SQLException failure) {
+        return SERIALIZATION_FAILURE.equals(failure.getSQLState()) || failure.getErrorCode() == MARIADB_RECORD_CHANGED;
+    }
+
+    /** Returns whether the connection's transaction has work that a commit would store. */
+    public abstract boolean isInTransaction() throws SQLException;
+
+    abstract String definition();
+
+    /** Takes a named lock without waiting. It lasts until {@link #unlock}, or at least until the transaction ends. */
+    abstract boolean tryLock(long key) throws SQLException;
+
+    /** Runs after the transaction has ended. */
+    abstract void unlock(long key) throws SQLException;
+
+    /** Terminates the session that has a named lock, if one has. */
+    abstract void terminateOwner(long key) throws SQLException;
+
+    /** Returns whether {@link #token} never waits for another transaction. */
+    abstract boolean readsWithoutLocks() throws SQLException;
+
+    /** Inserts a row with token 0, unless there is one. */
+    abstract void insertIfAbsent(String resource) throws SQLException;
+
+    /** Returns a resource's token, or 0. It creates a missing table, so it needs auto-commit. */
+    public final long tokenOrCreate(final String resource) throws SQLException {
+        try {
+            return token(resource);
+        } catch (final SQLException failure) {
+            if (!MISSING_TABLE.contains(String.valueOf(failure.getSQLState()))) {
+                throw failure;
+            }
+        }
+        SQLException refusal = null;
+        try {
+            number(definition());
+        } catch (final SQLException deniedOrConcurrent) {
+            refusal = deniedOrConcurrent;
+        }
+        try {
+            return token(resource);
+        } catch (final SQLException failure) {
+            throw explained(failure, refusal);
+        }
+    }
+
+    /** Adds the remedy to a failure that is due to the missing table. */
+    final SQLException explained(final SQLException failure, final SQLException cause) {
+        return MISSING_TABLE.contains(String.valueOf(failure.getSQLState()))
+                ? new SQLException(
+                        "The table of fences is missing, and could not be created. Run: " + definition(),
+                        failure.getSQLState(),
+                        cause == null ? failure : cause)
+                : failure;
+    }
+
+    final long token(final String resource) throws SQLException {
+        return number("SELECT token FROM fencegate_fences WHERE resource = ?", resource);
+    }
+
+    /**
+     * Locks a resource's row, and returns its token.
+     *
+     * @throws SQLException a serialization failure, if the transaction's snapshot lacks a fenced transaction
+     */
+    final long lockRow(final String resource) throws SQLException {
+        insertIfAbsent(resource);
+        final long nonce = lockedNonce(resource);
+        // MariaDB locks the newest version of a row, whatever the snapshot has.
+        if (nonce != number("SELECT nonce FROM fencegate_fences WHERE resource = ?", resource)) {
+            throw new SQLTransactionRollbackException(
+                    "This transaction has begun to read before an earlier one under the lock committed: resource="
+                            + resource + ". Retry it, or acquire the lock before the transaction begins.",
+                    SERIALIZATION_FAILURE);
+        }
+        return token(resource);
+    }
+
+    final long lockedNonce(final String resource) throws SQLException {
+        return number("SELECT nonce FROM fencegate_fences WHERE resource = ? FOR UPDATE", resource);
+    }
+
+    final void update(final String resource, final long token, final long nonce) throws SQLException {
+        number("UPDATE fencegate_fences SET token = ?, nonce = ? WHERE resource = ?", token, nonce, resource);
+    }
+
+    /** Runs a statement, and returns the first value of its result, or 0. */
+    final long number(final String sql, final Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            if (!statement.execute()) {
+                return 0;
+            }
+            try (ResultSet rows = statement.getResultSet()) {
+                return rows.next() ? rows.getLong(1) : 0;
+            }
+        }
+    }
+}

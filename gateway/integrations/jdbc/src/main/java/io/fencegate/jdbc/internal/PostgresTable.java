@@ -1,0 +1,52 @@
+package io.fencegate.jdbc.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** PostgreSQL, whose advisory locks end with the transaction. */
+final class PostgresTable extends FenceTable {
+    /** The tables of different schemas have different locks. */
+    private static final String KEY = "(? # 'fencegate_fences'::regclass::oid::bigint)";
+
+    PostgresTable(final Connection connection) {
+        super(connection);
+    }
+
+    @Override
+    public boolean isInTransaction() throws SQLException {
+        return number("SELECT (pg_current_xact_id_if_assigned() IS NOT NULL)::int") != 0;
+    }
+
+    @Override
+    String definition() {
+        return "CREATE TABLE IF NOT EXISTS fencegate_fences"
+                + " (resource text PRIMARY KEY, token bigint NOT NULL, nonce bigint NOT NULL)";
+    }
+
+    @Override
+    boolean tryLock(final long key) throws SQLException {
+        return number("SELECT pg_try_advisory_xact_lock(" + KEY + ")::int", key) != 0;
+    }
+
+    @Override
+    void unlock(final long key) {}
+
+    @Override
+    void terminateOwner(final long key) throws SQLException {
+        number(
+                "SELECT pg_terminate_backend(pid)::int FROM pg_locks WHERE locktype = 'advisory' AND granted"
+                        + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+                        + " AND objsubid = 1 AND ((classid::bigint << 32) | objid::bigint) = " + KEY,
+                key);
+    }
+
+    @Override
+    boolean readsWithoutLocks() {
+        return true;
+    }
+
+    @Override
+    void insertIfAbsent(final String resource) throws SQLException {
+        number("INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT DO NOTHING", resource);
+    }
+}

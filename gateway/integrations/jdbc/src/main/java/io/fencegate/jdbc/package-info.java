@@ -1,0 +1,2 @@
+/** Public API: transactions on PostgreSQL and MariaDB that a lock fences. */
+package io.fencegate.jdbc;

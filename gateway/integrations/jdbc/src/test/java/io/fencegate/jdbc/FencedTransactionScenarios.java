@@ -1,0 +1,265 @@
+package io.fencegate.jdbc;
+
+import static io.fencegate.testsupport.TestDatabase.execute;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestDatabase;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Fenced transactions on real servers. A stale holder has not noticed the end of its lease. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class FencedTransactionScenarios {
+    private static final int SERIALIZABLE = Connection.TRANSACTION_SERIALIZABLE;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final TestDatabase.Kind kind;
+
+    private TestDatabase database;
+    private EmbeddedFencegate servers;
+    private FencegateConnection oldGate;
+    private FencegateConnection newGate;
+
+    FencedTransactionScenarios(final TestDatabase.Kind kind) {
+        this.kind = kind;
+    }
+
+    @BeforeAll
+    void start() throws Exception {
+        database = TestDatabase.start(kind);
+        servers = EmbeddedFencegate.start();
+        oldGate = servers.connect();
+        newGate = servers.connect();
+        // The first transaction creates the table of fences, and so has more steps.
+        assertEquals(1, increment(plain(SERIALIZABLE), acquire(oldGate, newCounter())));
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        threads.shutdownNow();
+        if (database != null) {
+            database.close();
+            servers.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                Connection.TRANSACTION_READ_UNCOMMITTED,
+                Connection.TRANSACTION_READ_COMMITTED,
+                Connection.TRANSACTION_REPEATABLE_READ,
+                SERIALIZABLE
+            })
+    void aHolderThatIsPausedAtAnyStepLosesNoUpdateAndBlocksNobody(final int level) throws Exception {
+        final AtomicInteger steps = new AtomicInteger();
+        increment(pausing(level, steps, () -> null), acquire(oldGate, newCounter()));
+        final List<Future<Boolean>> runs = new ArrayList<>();
+        for (int step = 1; step <= -steps.get(); step++) {
+            final AtomicInteger countdown = new AtomicInteger(step);
+            runs.add(threads.submit(() -> commitsDespiteAPause(level, countdown)));
+        }
+        final List<Boolean> commits = new ArrayList<>();
+        for (final Future<Boolean> run : runs) {
+            commits.add(run.get());
+        }
+        // Only a pause after its commit leaves the old holder's update.
+        assertEquals(commits.stream().sorted().toList(), commits);
+        assertFalse(commits.get(0));
+        assertTrue(commits.get(commits.size() - 1));
+    }
+
+    private boolean commitsDespiteAPause(final int level, final AtomicInteger countdown) throws Exception {
+        final String name = newCounter();
+        final HeldLock old = acquire(oldGate, name);
+        final AtomicReference<Future<Long>> successor = new AtomicReference<>();
+        final Callable<Long> pause = () -> {
+            successor.set(threads.submit(() -> increment(plain(level), takeOver(name))));
+            return successor.get().get();
+        };
+        boolean hasCommitted = true;
+        try {
+            increment(pausing(level, countdown, pause), old);
+        } catch (final LockLostException | SQLException refused) {
+            hasCommitted = false;
+        }
+        assertEquals(hasCommitted ? 2 : 1, successor.get().get());
+        assertEquals(hasCommitted ? 2 : 1, database.execute("SELECT n FROM " + name));
+        assertThrows(LockLostException.class, () -> increment(plain(level), old));
+        return hasCommitted;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            ints = {
+                Connection.TRANSACTION_READ_UNCOMMITTED,
+                Connection.TRANSACTION_READ_COMMITTED,
+                Connection.TRANSACTION_REPEATABLE_READ,
+                SERIALIZABLE
+            })
+    void aSuccessorThatWaitsSeesTheLastCommit(final int level) throws Exception {
+        final String name = newCounter();
+        final AtomicInteger steps = new AtomicInteger();
+        final Future<Long> successor = FencedTransactions.call(plain(level), acquire(oldGate, name), connection -> {
+            execute(connection, "UPDATE " + name + " SET n = 10");
+            final Future<Long> waiting =
+                    threads.submit(() -> increment(pausing(level, steps, () -> null), takeOver(name)));
+            Await.until(() -> steps.get() < -6);
+            return waiting;
+        });
+        assertEquals(11, successor.get());
+    }
+
+    @Test
+    void aHoldersOwnTransactionsRunInTurnHoweverLongTheyTake() throws Exception {
+        final String name = newCounter();
+        final HeldLock held = acquire(oldGate, name);
+        final AtomicInteger steps = new AtomicInteger();
+        final Future<Long> second = FencedTransactions.call(plain(SERIALIZABLE), held, connection -> {
+            final Future<Long> waiting =
+                    threads.submit(() -> increment(pausing(SERIALIZABLE, steps, () -> null), held));
+            // That is longer than a successor waits.
+            Await.until(() -> steps.get() < -150);
+            execute(connection, "UPDATE " + name + " SET n = 10");
+            assertThrows(IllegalStateException.class, () -> increment(plain(SERIALIZABLE), held));
+            return waiting;
+        });
+        assertEquals(11, second.get());
+    }
+
+    @Test
+    void failedWorkIsRolledBackAndTheFenceStaysRaised() throws Exception {
+        final String name = newCounter();
+        final HeldLock old = acquire(oldGate, name);
+        final HeldLock held = takeOver(name);
+        for (final FencedTransactions.Work end : List.<FencedTransactions.Work>of(
+                Connection::commit,
+                connection -> connection.setAutoCommit(true),
+                connection -> execute(connection, "ROLLBACK", "UPDATE " + name + " SET n = 6"),
+                connection -> execute(connection, "SELECT n FROM missing"))) {
+            assertThrows(
+                    SQLException.class,
+                    () -> FencedTransactions.run(plain(SERIALIZABLE), held, connection -> {
+                        execute(connection, "UPDATE " + name + " SET n = 5");
+                        end.run(connection);
+                    }));
+        }
+        assertThrows(LockLostException.class, () -> increment(plain(SERIALIZABLE), old));
+        assertEquals(1, increment(plain(SERIALIZABLE), held));
+    }
+
+    @Test
+    void namesThatDifferOnlyInCaseHaveTheirOwnFences() throws Exception {
+        final HeldLock lower = acquire(oldGate, newCounter());
+        FencedTransactions.run(
+                plain(SERIALIZABLE), acquire(newGate, "C" + lower.name().substring(1)), none -> {});
+        assertEquals(1, increment(plain(SERIALIZABLE), lower));
+    }
+
+    @Test
+    void aPooledConnectionKeepsNothingAndAnOpenTransactionIsNotCommitted() throws Exception {
+        final String name = newCounter();
+        try (Connection pooled = DriverManager.getConnection(database.url())) {
+            final DataSource pool =
+                    TestDatabase.dataSource(() -> intercepted(pooled, method -> !"close".equals(method)));
+            increment(pool, acquire(oldGate, name));
+            assertTrue(pooled.getAutoCommit());
+            final HeldLock held = takeOver(name);
+            assertEquals(2, increment(plain(SERIALIZABLE), held));
+
+            pooled.setAutoCommit(false);
+            assertEquals(3, increment(pool, held));
+            execute(pooled, "UPDATE " + name + " SET n = 9");
+            assertThrows(SQLException.class, () -> increment(pool, held));
+        }
+        assertEquals(3, database.execute("SELECT n FROM " + name));
+    }
+
+    private String newCounter() throws SQLException {
+        final String name = "c" + UUID.randomUUID().toString().replace("-", "");
+        database.execute("CREATE TABLE " + name + " (n bigint)", "INSERT INTO " + name + " VALUES (0)");
+        return name;
+    }
+
+    /** Without renewals, the holder does not learn that its lease has ended. */
+    private static HeldLock acquire(final FencegateConnection gate, final String name) throws InterruptedException {
+        return gate.mutex(name, Duration.ofHours(1)).withoutRenewal().acquire();
+    }
+
+    private HeldLock takeOver(final String name) throws InterruptedException {
+        servers.expireLease(name);
+        return acquire(newGate, name);
+    }
+
+    private static long increment(final DataSource source, final HeldLock held) throws SQLException {
+        return FencedTransactions.call(source, held, connection -> {
+            final long next = execute(connection, "SELECT n FROM " + held.name()) + 1;
+            execute(connection, "UPDATE " + held.name() + " SET n = " + next);
+            return next;
+        });
+    }
+
+    private DataSource plain(final int level) {
+        return pausing(level, new AtomicInteger(), () -> null);
+    }
+
+    /** Counts down at each statement and each end of a transaction, and pauses before the one that reaches 0. */
+    private DataSource pausing(final int level, final AtomicInteger countdown, final Callable<?> pause) {
+        return TestDatabase.dataSource(() -> {
+            final Connection connection = DriverManager.getConnection(database.url());
+            connection.setTransactionIsolation(level);
+            return intercepted(connection, method -> {
+                if (method.matches("\\w+Statement|commit|rollback") && countdown.decrementAndGet() == 0) {
+                    pause.call();
+                }
+                return true;
+            });
+        });
+    }
+
+    /** Sees a call of a connection first. */
+    private interface Interceptor {
+        boolean mayRun(String method) throws Exception;
+    }
+
+    private static Connection intercepted(final Connection connection, final Interceptor interceptor) {
+        return (Connection) Proxy.newProxyInstance(
+                Interceptor.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                    try {
+                        return interceptor.mayRun(method.getName()) ? method.invoke(connection, arguments) : null;
+                    } catch (final InvocationTargetException failure) {
+                        throw failure.getCause();
+                    }
+                });
+    }
+}

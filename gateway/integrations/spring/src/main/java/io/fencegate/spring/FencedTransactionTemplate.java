@@ -1,0 +1,122 @@
+package io.fencegate.spring;
+
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.jdbc.FencedTransactions;
+import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.TransactionFence;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Fences a Spring transaction on PostgreSQL or MariaDB with a lock, as {@link FencedTransactions} does for plain JDBC.
+ * Everything in the transaction is fenced, whether it uses {@code JdbcTemplate}, JPA or another library.
+ *
+ * <pre>{@code
+ * fenced.run(FencegateLockProvider.held(), () -> jdbc.update("UPDATE report SET sent = true"));
+ * }</pre>
+ *
+ * <p>Thread-safe.
+ */
+public final class FencedTransactionTemplate implements SmartInitializingSingleton {
+    private final DataSource dataSource;
+    private final TransactionTemplate transactions;
+
+    /**
+     * Creates a template.
+     *
+     * @param dataSource the database
+     * @param transactionManager the manager of its transactions
+     */
+    public FencedTransactionTemplate(final DataSource dataSource, final PlatformTransactionManager transactionManager) {
+        this.dataSource = Objects.requireNonNull(dataSource, "dataSource");
+        transactions = new TransactionTemplate(Objects.requireNonNull(transactionManager, "transactionManager"));
+    }
+
+    /** Creates the table of fences if it is missing, which cannot be done inside a transaction. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        try (Connection connection = dataSource.getConnection()) {
+            final boolean wasAutoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(true);
+            FenceTable.of(connection).tokenOrCreate("");
+            connection.setAutoCommit(wasAutoCommit);
+        } catch (final SQLException failure) {
+            System.getLogger("io.fencegate.spring")
+                    .log(System.Logger.Level.WARNING, "Could not prepare fenced transactions: " + failure.getMessage());
+        }
+    }
+
+    /**
+     * Runs work in the current transaction, or else in a new one, and fences that transaction until it ends.
+     *
+     * @param held the lock, whose name selects the fence
+     * @param work the statements
+     * @throws LockLostException if the lock is lost, or a newer holder has begun; the transaction is rolled back
+     * @throws org.springframework.dao.ConcurrencyFailureException if the current transaction's snapshot lacks an earlier
+     *     one under the lock; retry it
+     */
+    public void run(final HeldLock held, final Runnable work) {
+        call(held, () -> {
+            work.run();
+            return null;
+        });
+    }
+
+    /**
+     * Like {@link #run}, with a result.
+     *
+     * @param <T> the result
+     * @param held the lock, whose name selects the fence
+     * @param work the statements
+     * @return the work's result
+     */
+    public <T> T call(final HeldLock held, final Supplier<T> work) {
+        try {
+            if (!TransactionSynchronizationManager.isActualTransactionActive()
+                    && !TransactionSynchronizationManager.hasResource(dataSource)) {
+                // The fence then stays raised if the work fails.
+                FencedTransactions.run(dataSource, held, connection -> {});
+            }
+        } catch (final SQLException failure) {
+            throw JoinedFence.translate(failure);
+        }
+        return transactions.execute(status -> {
+            join(held);
+            return work.get();
+        });
+    }
+
+    private void join(final HeldLock held) {
+        if (!TransactionSynchronizationManager.hasResource(dataSource)) {
+            throw new IllegalTransactionStateException(
+                    "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
+        }
+        final Connection connection = DataSourceUtils.getConnection(dataSource);
+        try {
+            for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
+                if (other instanceof JoinedFence earlier) {
+                    earlier.giveWay(dataSource, held.name());
+                }
+            }
+            final TransactionFence fence = new TransactionFence(FenceTable.of(connection), held);
+            final JoinedFence joined = new JoinedFence(dataSource, held.name(), fence);
+            TransactionSynchronizationManager.registerSynchronization(joined);
+            fence.enter();
+        } catch (final SQLException failure) {
+            throw JoinedFence.translate(failure);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, dataSource);
+        }
+    }
+}

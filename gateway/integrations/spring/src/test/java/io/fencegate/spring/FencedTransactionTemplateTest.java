@@ -1,0 +1,148 @@
+package io.fencegate.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.fencegate.client.connection.FencedMutex;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.shedlock.FencegateLockProvider;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testsupport.TestDatabase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import javax.sql.DataSource;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Spring's transactions under a lock, on real servers. */
+@Tag("system")
+class FencedTransactionTemplateTest {
+    private EmbeddedFencegate servers;
+    private boolean isHeld;
+    private JdbcTemplate jdbc;
+    private FencedTransactionTemplate fenced;
+    private TransactionTemplate outer;
+
+    /** An application whose only bean is its data source. */
+    @ImportAutoConfiguration({FencegateJdbcAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class
+    })
+    static class Application {}
+
+    @ParameterizedTest
+    @EnumSource
+    void fencesNewAndRunningTransactions(final TestDatabase.Kind kind) throws Exception {
+        try (TestDatabase database = TestDatabase.start(kind);
+                EmbeddedFencegate started = EmbeddedFencegate.start();
+                AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+            database.execute("CREATE TABLE counter (n bigint)", "INSERT INTO counter VALUES (0)");
+            servers = started;
+            final DataSource source = new DriverManagerDataSource(database.url());
+            context.registerBean(DataSource.class, () -> source);
+            context.register(Application.class);
+            context.refresh();
+            jdbc = new JdbcTemplate(source);
+            fenced = context.getBean(FencedTransactionTemplate.class);
+            outer = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+
+            joinsAndRollsBackWithTheCurrentTransaction();
+            refusesASnapshotThatLacksAnEarlierHoldersCommit();
+            endsTheTransactionOfAPausedHolder();
+            refusesAShedLockJobThatHasASuccessor();
+            final FencedTransactionTemplate mismatched = new FencedTransactionTemplate(
+                    source, new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
+            assertThrows(IllegalTransactionStateException.class, () -> mismatched.run(takeOver(), this::increment));
+        }
+    }
+
+    private void joinsAndRollsBackWithTheCurrentTransaction() {
+        final HeldLock old = takeOver();
+        outer.executeWithoutResult(status -> {
+            fenced.run(old, this::increment);
+            fenced.run(old, this::increment);
+        });
+        final HeldLock held = takeOver();
+        assertEquals(2, fenced.call(held, this::count));
+        assertThrows(
+                UnexpectedRollbackException.class,
+                () -> outer.executeWithoutResult(status -> {
+                    increment();
+                    assertThrows(LockLostException.class, () -> fenced.run(old, this::increment));
+                }));
+        assertEquals(2, count());
+    }
+
+    private void refusesASnapshotThatLacksAnEarlierHoldersCommit() {
+        final HeldLock old = takeOver();
+        outer.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+        assertThrows(
+                ConcurrencyFailureException.class,
+                () -> outer.executeWithoutResult(status -> {
+                    assertEquals(2, count());
+                    CompletableFuture.runAsync(() -> fenced.run(old, this::increment))
+                            .join();
+                    fenced.run(takeOver(), this::increment);
+                }));
+        assertEquals(3, count());
+    }
+
+    private void endsTheTransactionOfAPausedHolder() {
+        assertThrows(
+                RuntimeException.class,
+                () -> fenced.run(takeOver(), () -> {
+                    jdbc.update("UPDATE counter SET n = 100");
+                    CompletableFuture.runAsync(
+                                    () -> outer.executeWithoutResult(status -> fenced.run(takeOver(), this::increment)))
+                            .join();
+                }));
+        assertEquals(4, count());
+    }
+
+    private void refusesAShedLockJobThatHasASuccessor() {
+        servers.expireLease("counter");
+        final Runnable job = () -> {
+            fenced.run(FencegateLockProvider.held(), this::increment);
+            fenced.run(takeOver(), this::increment);
+            assertThrows(LockLostException.class, () -> fenced.run(FencegateLockProvider.held(), this::increment));
+        };
+        new DefaultLockingTaskExecutor(new FencegateLockProvider(servers.connect()))
+                .executeWithLock(
+                        job, new LockConfiguration(Instant.now(), "counter", Duration.ofHours(1), Duration.ZERO));
+        assertEquals(6, count());
+    }
+
+    /** Without renewals, the holder does not learn that its lease has ended. */
+    private HeldLock takeOver() {
+        final FencedMutex mutex =
+                servers.connect().mutex("counter", Duration.ofHours(1)).withoutRenewal();
+        if (isHeld) {
+            servers.expireLease("counter");
+        }
+        isHeld = true;
+        return mutex.acquireAsync().join();
+    }
+
+    private void increment() {
+        jdbc.update("UPDATE counter SET n = ?", count() + 1);
+    }
+
+    private long count() {
+        return jdbc.queryForObject("SELECT n FROM counter", Long.class);
+    }
+}

@@ -1,0 +1,215 @@
+package io.fencegate.testsupport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/**
+ * A server of Debian's PostgreSQL or MariaDB on a loopback port. Its user {@code app} has rights on one database only.
+ * Starting one that is not installed skips the test.
+ */
+public final class TestDatabase implements AutoCloseable {
+    private final Path directory = Files.createTempDirectory(Path.of("/tmp"), "fencegate-sql-");
+    private final int port = freePort();
+
+    private Process server;
+    private String url;
+
+    /** The database products. */
+    public enum Kind {
+        POSTGRESQL,
+        MARIADB
+    }
+
+    private TestDatabase() throws IOException {}
+
+    public static TestDatabase start(final Kind kind) throws IOException, InterruptedException, SQLException {
+        final Path program = kind == Kind.POSTGRESQL ? postgres() : Path.of("/usr/sbin/mariadbd");
+        assumeTrue(Files.isExecutable(program), kind + " is not installed");
+        final TestDatabase database = new TestDatabase();
+        try {
+            if (isRoot()) {
+                Files.setOwner(
+                        database.directory,
+                        program.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+            }
+            if (kind == Kind.POSTGRESQL) {
+                database.startPostgres(program);
+            } else {
+                database.startMariaDb(program);
+            }
+            return database;
+        } catch (final IOException | InterruptedException | SQLException | AssertionError failure) {
+            database.close();
+            throw failure;
+        }
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /** Returns a data source whose connections come from a function. */
+    public static DataSource dataSource(final Callable<Connection> connections) {
+        final InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "getConnection" -> connections.call();
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "equals" -> proxy == arguments[0];
+            case "toString" -> "a test's data source";
+            default -> throw new UnsupportedOperationException(method.getName());
+        };
+        return (DataSource)
+                Proxy.newProxyInstance(TestDatabase.class.getClassLoader(), new Class<?>[] {DataSource.class}, handler);
+    }
+
+    /** Runs statements with auto-commit, and returns the first value of the last one's result, or 0. */
+    public long execute(final String... statements) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            return execute(connection, statements);
+        }
+    }
+
+    /** Like {@link #execute(String...)}, on a given connection. */
+    public static long execute(final Connection connection, final String... statements) throws SQLException {
+        long value = 0;
+        for (final String sql : statements) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
+                value = rows != null && rows.next() ? rows.getLong(1) : 0;
+            }
+        }
+        return value;
+    }
+
+    private void startPostgres(final Path program) throws IOException, InterruptedException, SQLException {
+        run(
+                program.resolveSibling("initdb").toString(),
+                "-D",
+                "data",
+                "-U",
+                "admin",
+                "-A",
+                "trust",
+                "-E",
+                "UTF8",
+                "-N");
+        server = launch(program.toString(), "-D", "data", "-F", "-h", "127.0.0.1", "-p", "" + port, "-k", "");
+        final String address = "jdbc:postgresql://127.0.0.1:" + port;
+        prepare(address + "/postgres?user=admin", "CREATE USER app", "CREATE DATABASE app OWNER app");
+        url = address + "/app?user=app";
+    }
+
+    private void startMariaDb(final Path program) throws IOException, InterruptedException, SQLException {
+        final String data = "--datadir=" + directory.resolve("data");
+        final String log = "--innodb-log-file-size=4m";
+        run(
+                "mariadb-install-db",
+                "--no-defaults",
+                data,
+                log,
+                "--auth-root-authentication-method=normal",
+                "--skip-test-db");
+        server = launch(
+                program.toString(),
+                "--no-defaults",
+                data,
+                log,
+                "--bind-address=127.0.0.1",
+                "--port=" + port,
+                "--socket=" + directory.resolve("socket"),
+                "--character-set-server=utf8mb4",
+                "--innodb-flush-log-at-trx-commit=0");
+        final String address = "jdbc:mariadb://127.0.0.1:" + port;
+        prepare(address + "/?user=root", "CREATE DATABASE app", "CREATE USER app", "GRANT ALL ON app.* TO app");
+        url = address + "/app?user=app";
+    }
+
+    private void prepare(final String adminUrl, final String... statements) throws SQLException {
+        url = adminUrl;
+        Await.slowlyUntil(
+                () -> {
+                    try {
+                        return execute("SELECT 1") == 1;
+                    } catch (final SQLException starting) {
+                        assertTrue(server.isAlive(), Files.readString(directory.resolve("log")));
+                        return false;
+                    }
+                },
+                () -> "the database at " + adminUrl);
+        execute(statements);
+    }
+
+    private void run(final String... command) throws IOException, InterruptedException {
+        assertEquals(0, launch(command).waitFor(), Files.readString(directory.resolve("log")));
+    }
+
+    /** Neither server runs as root. */
+    private Process launch(final String... command) throws IOException {
+        final List<String> words = new ArrayList<>(
+                isRoot() ? List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups") : List.of());
+        words.addAll(List.of(command));
+        return new ProcessBuilder(words)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
+    }
+
+    private static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    private static Path postgres() throws IOException {
+        final Path versions = Path.of("/usr/lib/postgresql");
+        try (Stream<Path> homes = Files.isDirectory(versions) ? Files.list(versions) : Stream.empty()) {
+            return homes.map(home -> home.resolve("bin/postgres"))
+                    .filter(Files::isExecutable)
+                    .findFirst()
+                    .orElse(versions.resolve("missing"));
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (server != null && server.isAlive()) {
+            try {
+                // Both servers then end without waiting for their clients.
+                Signal.send(server, "QUIT");
+            } catch (final InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                server.destroyForcibly();
+            }
+            server.onExit().join();
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
