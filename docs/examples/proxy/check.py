@@ -1,4 +1,4 @@
-"""Runs each example twice against its own `fencegate up`, pauses the holder, and checks the take-over.
+"""Runs the example twice against its own `fencegate up`, pauses the holder, and checks the take-over.
 
 Usage: python3 check.py [FENCEGATE]
 """
@@ -15,7 +15,6 @@ import sys
 import tempfile
 import threading
 import time
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
@@ -146,17 +145,10 @@ def output_of(*command):
 def check_all(fencegate, work):
     warnings = ["-Wall", "-Wextra", "-Werror"]
     output_of("cc", *warnings, HERE / "invoices.c", "-o", work / "invoices", "-pthread", "-lhiredis")
-    examples = {
-        "python": [sys.executable, HERE / "invoices.py"],
-        "node": ["node", HERE / "invoices.mjs"],
-        "c": [work / "invoices"],
-    }
     settings = ["--set", "proxy.listen=127.0.0.1:0", "--set", f"memory.directory={work}"]
     with Process(work / "up.log", [fencegate, "up", "--nodes", "1", "--dir", work / "data", *settings]) as up:
         port = int(up.wait_for(r"^READY .*proxy\.listen=127\.0\.0\.1:(\d+)\s")[0])
-        with ThreadPoolExecutor(len(examples)) as pool:
-            for result in pool.map(lambda name: check(name, examples[name], fencegate, port, work), examples):
-                print(result)
+        print(check("c", [work / "invoices"], fencegate, port, work))
     print(output_of(fencegate, "audit", work / "data", "--verify"), end="")
 
 

@@ -1,0 +1,181 @@
+import { setMaxListeners } from "node:events";
+import { InDoubtError, LockLostError } from "./errors.js";
+import { BLOCK_MS, Exchange } from "./exchange.js";
+import type { HeldLock } from "./held.js";
+import { type LockOptions, Locks } from "./locks.js";
+import { Pool, type Words } from "./pool.js";
+import { parse } from "./url.js";
+
+/** A record of a log. To resume, store its `bookmark` together with its effect. */
+export interface LogRecord {
+  offset: number;
+  token: bigint;
+  payload: Buffer;
+  bookmark: string;
+  isLastOfBatch: boolean;
+}
+
+/** Who holds a lock. */
+export interface Holder {
+  token: bigint;
+  principal: string;
+}
+
+export interface ReadOptions {
+  /** A bookmark, an offset, or `"first"` for the oldest record that remains. The default is `"start"`. */
+  from?: string | number;
+  signal?: AbortSignal;
+}
+
+type Entry = [offset: number, token: Buffer, payload: Buffer, bookmark: Buffer, isLast: number];
+type Page = [bookmark: Buffer, nextOffset: number, entries: Entry[]];
+
+const PAGE_COUNT = 1000;
+
+/** The connections to the proxies. */
+export class Gate {
+  readonly #timeoutMs: number;
+  readonly #pool: Pool;
+  readonly #locks: Locks;
+  readonly #closing = new AbortController();
+
+  /** Creates a gate that connects at its first use. The default is `FENCEGATE_URL`, or the proxy on this host. */
+  constructor(url?: string) {
+    const settings = parse(url);
+    this.#timeoutMs = settings.timeoutMs;
+    this.#pool = new Pool(settings);
+    this.#locks = new Locks(this.#pool, settings);
+    setMaxListeners(0, this.#closing.signal);
+  }
+
+  /** Waits for a lock, and fences its earlier holders. It is not reentrant, and fails with `LockTakenError` in time. */
+  lock(name: string, options: LockOptions = {}): Promise<HeldLock> {
+    return this.#locks.acquire(name, options, this.#orClosing(options.signal));
+  }
+
+  /** Runs a job under a lock, and releases it. The job's failure comes before that of the release. */
+  async withLock<T>(name: string, job: (held: HeldLock) => T | Promise<T>, options?: LockOptions): Promise<T> {
+    const held = await this.lock(name, options);
+    let result: T;
+    try {
+      result = await job(held);
+    } catch (error) {
+      await held.release().catch(() => undefined);
+      throw error;
+    }
+    await held.release();
+    return result;
+  }
+
+  /** Runs a job as the leader of an election, and returns its result. It starts again if it loses the lock. */
+  async lead<T>(
+    name: string,
+    job: (held: HeldLock) => T | Promise<T>,
+    options?: Omit<LockOptions, "timeoutMs">,
+  ): Promise<T> {
+    for (;;) {
+      const held = await this.lock(name, options);
+      try {
+        const result = await job(held);
+        if (!held.loss) {
+          return result;
+        }
+      } catch (error) {
+        const isAborted = error instanceof Error && error.name === "AbortError";
+        if (!(held.loss && (error instanceof LockLostError || error instanceof InDoubtError || isAborted))) {
+          throw error;
+        }
+      } finally {
+        await held.release().catch(() => undefined);
+      }
+    }
+  }
+
+  /** Yields the records up to now. */
+  read(name: string, options: ReadOptions = {}): AsyncGenerator<LogRecord, void> {
+    return this.#records(name, options, false);
+  }
+
+  /** Like {@link read}, but then yields each new record. It waits through outages. */
+  follow(name: string, options: ReadOptions = {}): AsyncGenerator<LogRecord, void> {
+    return this.#records(name, options, true);
+  }
+
+  /** Returns the bookmark after the newest record. */
+  async bookmark(name: string): Promise<string> {
+    const [bookmark] = await this.#send<Page>(["FG.READ", name, "BOOKMARK", "next"]);
+    return bookmark.toString();
+  }
+
+  /** Returns the newest record's payload, or null. */
+  async last(name: string): Promise<Buffer | null> {
+    return (await this.#send<Entry | null>(["FG.GET", name]))?.[2] ?? null;
+  }
+
+  /** Returns who holds a lock or leads an election, or null. */
+  async holder(name: string): Promise<Holder | null> {
+    const fields = (await this.#send<unknown[] | null>(["FG.HOLDER", name]))?.map(String);
+    const valueOf = (key: string): string => fields?.find((_, index) => index % 2 && fields[index - 1] === key) ?? "";
+    return fields ? { token: BigInt(valueOf("token")), principal: valueOf("principal") } : null;
+  }
+
+  /** Ends the waits and the reads, releases the locks, and disconnects. */
+  async close(): Promise<void> {
+    this.#closing.abort(new Error("The gate is closed"));
+    await this.#locks.close();
+    this.#pool.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** @internal */
+  async ping(): Promise<void> {
+    await this.#send(["PING"]);
+  }
+
+  async *#records(name: string, options: ReadOptions, isFollowing: boolean): AsyncGenerator<LogRecord, void> {
+    let from: string | number | Buffer = options.from ?? "start";
+    if (String(from).toLowerCase() === "next") {
+      throw new TypeError('Reading begins only with the first iteration, so pass gate.bookmark(name) and not "next"');
+    }
+    const signal = this.#orClosing(options.signal);
+    for (let end = Infinity, blockMs = 0; ; blockMs = isFollowing ? BLOCK_MS : 0) {
+      const exchange = isFollowing
+        ? new Exchange(this.#pool, Infinity, this.#timeoutMs / 3, signal)
+        : Exchange.within(this.#pool, this.#timeoutMs, signal);
+      const words: Words = ["FG.READ", name, "BOOKMARK", from, "COUNT", PAGE_COUNT, "BLOCK", blockMs];
+      const [after, nextOffset, entries] = await exchange.send<Page>(words, blockMs);
+      for (const [offset, token, payload, bookmark, isLast] of entries) {
+        const place = { bookmark: bookmark.toString(), isLastOfBatch: isLast === 1 };
+        yield { offset, token: BigInt(token.toString()), payload, ...place };
+      }
+      from = after;
+      end = Math.min(end, nextOffset);
+      if (!isFollowing && (entries.at(-1)?.[0] ?? end) + 1 >= end) {
+        return;
+      }
+    }
+  }
+
+  #send<Reply>(words: Words): Promise<Reply> {
+    return Exchange.within(this.#pool, this.#timeoutMs, this.#closing.signal).send(words);
+  }
+
+  #orClosing(signal: AbortSignal | undefined): AbortSignal {
+    return signal ? AbortSignal.any([signal, this.#closing.signal]) : this.#closing.signal;
+  }
+}
+
+/** Returns a gate once a proxy has responded. */
+export async function connect(url?: string): Promise<Gate> {
+  const gate = new Gate(url);
+  try {
+    await gate.ping();
+  } catch (error) {
+    await gate.close();
+    throw error;
+  }
+  return gate;
+}

@@ -1,0 +1,141 @@
+import { isIP } from "node:net";
+import { Redis } from "ioredis";
+import { errorOf, type FencegateError, InDoubtError, UnreachableError } from "./errors.js";
+import type { Host, Settings } from "./url.js";
+
+export type Words = [command: string, ...arguments: (string | number | Buffer)[]];
+
+interface Connection {
+  redis: Redis;
+  moves: number;
+  isReady: boolean;
+  cause?: Error;
+}
+
+const IDLE_MAX = 32;
+
+/** Connections to the proxies. Each carries one command at a time, so a wait delays no other. */
+export class Pool {
+  readonly #settings: Settings;
+  #idle: Connection[] = [];
+  #isClosed = false;
+
+  /** It selects the proxy. */
+  #moves = 0;
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  /** Sends a command once. It fails with `InDoubtError` if it was sent and has no reply. */
+  async call(words: Words, timeoutMs: number, signal?: AbortSignal): Promise<unknown> {
+    signal?.throwIfAborted();
+    if (this.#isClosed) {
+      throw new Error("The gate is closed");
+    }
+    const connection = this.#take();
+    let giveUp!: () => void;
+    const givenUp = new Promise<never>((_, reject) => {
+      giveUp = () => {
+        reject(new Error("timeout"));
+      };
+    });
+    // After a blocked event loop, a reply that has arrived is read before the immediate runs.
+    const timer = setTimeout(() => setImmediate(giveUp), timeoutMs);
+    signal?.addEventListener("abort", giveUp);
+    let isReusable = false;
+    try {
+      if (!connection.isReady) {
+        await Promise.race([this.#connect(connection.redis), givenUp]);
+        connection.isReady = true;
+      }
+      const reply = await Promise.race([connection.redis.callBuffer(...words), givenUp]);
+      isReusable = true;
+      return reply;
+    } catch (failure) {
+      signal?.throwIfAborted();
+      isReusable = connection.isReady && isErrorReply(failure);
+      throw this.#errorOf(connection, failure as Error);
+    } finally {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", giveUp);
+      this.#giveBack(connection, isReusable);
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#dropIdle();
+  }
+
+  #take(): Connection {
+    for (let idle = this.#idle.pop(); idle; idle = this.#idle.pop()) {
+      if (idle.redis.status === "ready") {
+        return idle;
+      }
+    }
+    const { host, port } = this.#host(this.#moves);
+    const tls = this.#settings.tls;
+    // This package logs in and repeats commands itself.
+    const redis = new Redis({
+      host,
+      port,
+      tls: tls && { ...tls, servername: isIP(host) ? undefined : host },
+      protocol: 2,
+      lazyConnect: true,
+      enableOfflineQueue: false,
+      enableReadyCheck: false,
+      disableClientInfo: true,
+      retryStrategy: () => null,
+      disconnectTimeout: 0,
+    });
+    const connection: Connection = { redis, moves: this.#moves, isReady: false };
+    redis.on("error", (cause: Error) => (connection.cause = cause));
+    return connection;
+  }
+
+  async #connect(redis: Redis): Promise<void> {
+    await redis.connect();
+    if (this.#settings.login) {
+      await redis.auth(...this.#settings.login);
+    }
+  }
+
+  #giveBack(connection: Connection, isReusable: boolean): void {
+    if (isReusable && connection.moves === this.#moves && this.#idle.length < IDLE_MAX && !this.#isClosed) {
+      this.#idle.push(connection);
+    } else {
+      connection.redis.disconnect();
+    }
+  }
+
+  /** Translates a failure, and moves to the next proxy if this one may be the cause. */
+  #errorOf(connection: Connection, failure: Error): FencegateError {
+    const { host, port } = this.#host(connection.moves);
+    const detail = `No reply from the proxy: host=${host} port=${port} cause=${String(connection.cause ?? failure)}`;
+    const silence = connection.isReady
+      ? new InDoubtError("IN_DOUBT", detail)
+      : new UnreachableError("UNREACHABLE", detail);
+    const error = isErrorReply(failure) ? errorOf(failure.message) : silence;
+    const isOfProxy = ["IN_DOUBT", "UNREACHABLE", "RECOVERING", "TOO_MANY_CONNECTIONS"].includes(error.verdict);
+    if (isOfProxy && connection.moves === this.#moves) {
+      this.#moves++;
+      this.#dropIdle();
+    }
+    return error;
+  }
+
+  #host(moves: number): Host {
+    return this.#settings.hosts[moves % this.#settings.hosts.length] as Host;
+  }
+
+  #dropIdle(): void {
+    for (const { redis } of this.#idle.splice(0)) {
+      redis.disconnect();
+    }
+  }
+}
+
+function isErrorReply(failure: unknown): boolean {
+  return failure instanceof Error && failure.name === "ReplyError";
+}

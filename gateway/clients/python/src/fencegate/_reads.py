@@ -1,0 +1,82 @@
+"""The operations that need no lock."""
+
+import math
+from dataclasses import dataclass
+from typing import Any
+
+from ._exchange import BLOCK_MS, Exchange, Operation
+
+_PAGE_COUNT = 1000
+
+
+@dataclass(frozen=True)
+class Record:
+    """A record of a log. To resume, store its `bookmark` together with its effect."""
+
+    offset: int
+    token: int
+    payload: bytes
+    bookmark: str
+    is_last_of_batch: bool
+
+
+@dataclass(frozen=True)
+class Holder:
+    """Who holds a lock."""
+
+    token: int
+    principal: str
+
+
+class Cursor:
+    """Reads a log page by page. One that follows has no end, and waits through outages."""
+
+    def __init__(self, name: str, bookmark: str | int, timeout: float, is_following: bool) -> None:
+        if str(bookmark).lower() == "next":
+            raise ValueError("Reading begins only with the first iteration, so pass gate.bookmark(name) and not 'next'")
+        self.is_done = False
+        self._name = name
+        self._bookmark = bookmark
+        self._timeout = timeout
+        self._is_following = is_following
+        self._block_ms = 0
+        self._end = math.inf
+
+    def next_page(self) -> Operation[list[Record]]:
+        exchange = Exchange(math.inf, self._timeout / 3) if self._is_following else Exchange.within(self._timeout)
+        words = ("FG.READ", self._name, "BOOKMARK", self._bookmark, "COUNT", _PAGE_COUNT, "BLOCK", self._block_ms)
+        bookmark, next_offset, entries = yield from exchange.send(*words, block_ms=self._block_ms)
+        self._bookmark = bookmark.decode()
+        records = [_record(*entry) for entry in entries]
+        if self._is_following:
+            self._block_ms = BLOCK_MS
+        else:
+            self._end = min(self._end, next_offset)
+            self.is_done = not records or records[-1].offset + 1 >= self._end
+        return records
+
+
+def _record(offset: int, token: bytes, payload: bytes, bookmark: bytes, is_last: int) -> Record:
+    return Record(offset, int(token), payload, bookmark.decode(), bool(is_last))
+
+
+def ping(timeout: float) -> Operation[None]:
+    yield from Exchange.within(timeout).send("PING")
+
+
+def bookmark(name: str, timeout: float) -> Operation[str]:
+    reply = yield from Exchange.within(timeout).send("FG.READ", name, "BOOKMARK", "next")
+    return str(reply[0].decode())
+
+
+def last(name: str, timeout: float) -> Operation[bytes | None]:
+    reply = yield from Exchange.within(timeout).send("FG.GET", name)
+    return None if reply is None else bytes(reply[2])
+
+
+def holder(name: str, timeout: float) -> Operation[Holder | None]:
+    reply = yield from Exchange.within(timeout).send("FG.HOLDER", name)
+    if reply is None:
+        return None
+    fields: dict[bytes, Any] = reply if isinstance(reply, dict) else dict(zip(reply[::2], reply[1::2], strict=True))
+    return Holder(int(fields[b"token"]), fields[b"principal"].decode())

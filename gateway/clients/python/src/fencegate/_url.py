@@ -1,0 +1,76 @@
+"""The connection string. No error quotes it, because it may hold a secret."""
+
+import os
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from urllib.parse import unquote
+
+_SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?parameter=value&...], or fencegate+tcp://"
+_URL = re.compile(r"fencegate\+(tcp|tls)://(?:([^:@]*):([^?]*)@)?([^/?@]+)/?(?:\?(.*))?")
+_HOST = re.compile(r"(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?")
+_TLS_PARAMETERS = ("ca", "cert", "key")
+_PARAMETERS = ("ttl", "timeout", "credentials", *_TLS_PARAMETERS)
+_UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
+
+
+@dataclass(frozen=True)
+class Settings:
+    hosts: list[tuple[str, int]]
+    login: tuple[str, str] | None = field(repr=False)
+    tls_files: dict[str, str] | None
+    ttl: float
+    timeout: float
+
+
+def parse(url: str | None) -> Settings:
+    url = url if url is not None else os.environ.get("FENCEGATE_URL") or "fencegate+tcp://127.0.0.1"
+    match = _URL.fullmatch(url.strip())
+    if not match:
+        raise ValueError(f"The URL must name a proxy, as in {_SYNTAX}")
+    scheme, name, secret, hosts, query = match.groups()
+    parameters: dict[str, str] = {}
+    for key, _, value in (pair.partition("=") for pair in (query or "").split("&") if pair):
+        if key not in _PARAMETERS or key in parameters or not value:
+            raise ValueError(f"A URL parameter is unknown, repeated or empty; they are {', '.join(_PARAMETERS)}")
+        parameters[key] = unquote(value)
+    files = {key: parameters[key] for key in _TLS_PARAMETERS if key in parameters}
+    if files and scheme == "tcp":
+        raise ValueError(f"The URL parameter {next(iter(files))} needs fencegate+tls://")
+    for file in files.values():
+        Path(file).open("rb").close()
+    if name is not None and "credentials" in parameters:
+        raise ValueError("The URL has both name:secret@ and credentials")
+    return Settings(
+        hosts=[_host(host) for host in hosts.split(",")],
+        login=_login(parameters.get("credentials")) if name is None else (unquote(name), unquote(secret)),
+        tls_files=files if scheme == "tls" else None,
+        ttl=_seconds("ttl", parameters.get("ttl", "30s"), 0.05),
+        timeout=_seconds("timeout", parameters.get("timeout", "10s"), 0.1),
+    )
+
+
+def _host(text: str) -> tuple[str, int]:
+    match = _HOST.fullmatch(text)
+    if not match or not 0 < int(match[3] or 7379) < 65536:
+        raise ValueError(f"A host or port of the URL is invalid; write {_SYNTAX}")
+    return match[1] or match[2], int(match[3] or 7379)
+
+
+def _seconds(key: str, text: str, least: float) -> float:
+    match = re.fullmatch(r"(\d{1,9})(ms|s|m|h)", text)
+    seconds = int(match[1]) * _UNITS[match[2]] if match else 0
+    if not least <= seconds <= 86400:
+        raise ValueError(f"The URL parameter {key} must be {least * 1000:.0f}ms to 24h, with the unit ms, s, m or h")
+    return seconds
+
+
+def _login(file: str | None) -> tuple[str, str] | None:
+    if file is None:
+        return None
+    lines = [line.strip() for line in Path(file).read_text("utf-8-sig", "replace").split("\n")]
+    lines = [line for line in lines if line and not line.startswith("#")]
+    if len(lines) != 1 or ":" not in lines[0] or not lines[0].isprintable() or "\ufffd" in lines[0]:
+        raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file}")
+    name, _, secret = lines[0].partition(":")
+    return name, secret

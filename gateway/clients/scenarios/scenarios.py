@@ -1,0 +1,331 @@
+"""The scenarios that every package must pass, against real servers: `scenarios.py FENCEGATE [SCENARIO...]`."""
+
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+from urllib.parse import quote
+
+from client import KINDS, TIMEOUT, Client
+from servers import SECRET, Relay, Servers, until
+
+ROOT = Path(__file__).resolve().parents[3]
+TTL = 2
+
+
+@dataclass
+class Run:
+    """One scenario with one package."""
+
+    servers: Servers
+    kind: str
+    name: str
+    stack: ExitStack
+
+    def client(self, url: str | None = None) -> Client:
+        client = Client(self.kind)
+        self.stack.callback(client.kill)
+        if url != "":
+            client.call("connect", url=url or self.servers.url())
+        return client
+
+    def relay(self) -> Relay:
+        return self.stack.enter_context(Relay(self.servers.port))
+
+    def await_waiters(self, count: int) -> None:
+        until(lambda: self.servers.waiters(self.name) == count)
+
+
+SCENARIOS: dict[str, Callable[[Run], None]] = {}
+
+
+def scenario(function: Callable[[Run], None]) -> None:
+    SCENARIOS[function.__name__] = function
+
+
+def equal(found: object, wanted: object) -> None:
+    assert found == wanted, f"{found!r} is not {wanted!r}"
+
+
+@scenario
+def writes_and_refusals(run: Run) -> None:
+    client, name = run.client(), run.name
+    token = client.call("lock", name)
+    equal(client.call("holder", name), token)
+    equal(client.call("write", name, payloads=["a"], if_next=0), 0)
+    equal(client.error("write", name, payloads=["a"], if_next=0), "OffsetMismatch")
+    equal(client.error("write", name, payloads=["b", "x" * 100_000]), "InvalidRequest")
+    equal(client.call("write", name, payloads=["b", "ü\r\n"]), 1)
+    equal(client.payloads(name), ["a", "b", "ü\r\n"])
+    equal(client.error("lock", name, timeout=0), "LockTaken")
+    equal(client.error("lock", name, timeout=0.2), "LockTaken")
+    equal(client.error("lock", "a\nb"), "InvalidRequest")
+    client.call("release", name)
+    equal(client.error("write", name, payloads=["late"]), "Other")
+    assert int(client.call("lock", name, timeout=0)) > int(token)
+
+
+@scenario
+def tasks_that_share_a_gate(run: Run) -> None:
+    client = run.client()
+    equal(sorted(client.call("count", run.name, tasks=50)), list(range(50)))
+    equal(client.call("last", run.name), "50")
+
+
+@scenario
+def paused_holder(run: Run) -> None:
+    holder, successor, name = run.client(), run.client(), run.name
+    holder.call("lock", name, ttl=TTL)
+    equal(successor.error("lock", name, timeout=2 * TTL), "LockTaken")
+    holder.call("write", name, payloads=["old"])
+    holder.pause()
+    successor.call("lock", name)
+    equal(successor.call("write", name, payloads=["new"]), 1)
+    holder.resume()
+    equal(holder.result(f"lost {name}"), "LEASE_LOST")
+    equal(holder.error("write", name, payloads=["late"]), "LockLost")
+    holder.call("release", name)
+    equal(successor.call("write", name, payloads=["newer"]), 2)
+
+
+@scenario
+def holder_that_is_fenced_before_it_knows(run: Run) -> None:
+    holder, successor, name = run.client(), run.client(), run.name
+    holder.call("lock", name, ttl=3600)
+    directory = run.servers.directory
+    run.servers.command("revoke", name, f"--dir={directory}/data", f"--set=client.credentials.file={directory}/login")
+    successor.call("lock", name)
+    equal(holder.error("write", name, payloads=["late"]), "LockLost")
+    equal(holder.result(f"lost {name}"), "STALE_TOKEN")
+    equal(successor.payloads(name), [])
+
+
+@scenario
+def killed_proxy(run: Run) -> None:
+    proxy, port = run.servers.start_proxy()
+    url = run.servers.url(port, run.servers.port)
+    holder, waiter, later, name = run.client(url), run.client(url), run.client(), run.name
+    holder.call("lock", name, ttl=2 * TTL)
+    first = waiter.start("lock", name)
+    run.await_waiters(1)
+    later.start("lock", name)
+    run.await_waiters(2)
+    writes = [holder.start("write", name, payloads=[str(i)]) for i in range(100)]
+    holder.result(writes.pop(0))
+    proxy.kill()
+    for write in writes:
+        holder.result(write)
+    equal(sorted(map(int, holder.payloads(name))), list(range(100)))
+    time.sleep(2 * TTL)
+    equal(holder.call("is_held", name), True)
+    holder.call("release", name)
+    equal(waiter.result(first), later.call("holder", name))
+
+
+@scenario
+def silent_proxy(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")
+    client.call("lock", name)
+    relay.is_silent = True
+    equal(client.call("write", name, payloads=["once"]), 0)
+    equal(client.payloads(name), ["once"])
+
+
+@scenario
+def write_without_any_reply(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    run.client()  # The first login is slow.
+    client = run.client(run.servers.url(relay.port) + "&timeout=3s")
+    client.call("lock", name)
+    relay.is_silent = True
+    equal(client.error("write", name, payloads=["unknown"]), "InDoubt")
+    relay.is_silent = False
+    equal(client.error("write", name, payloads=["unknown"]), "LockLost")
+    client.call("release", name)
+    client.call("lock", name)
+    equal(client.payloads(name), ["unknown"])
+
+
+@scenario
+def lost_reply_to_each_command(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    commands = (b"ACQUIRE", b"APPEND", b"RENEW", b"READ", b"GET", b"HOLDER", b"CANCEL", b"RELEASE")
+    relay.losses = [b"PING", b"AUTH", *(b"FG." + command for command in commands)]
+    client = run.client(run.servers.url(relay.port))
+    token = client.call("lock", name, ttl=2 * TTL, timeout=0)
+    equal(client.call("write", name, payloads=["a", "a"]), 0)
+    equal(client.call("write", name, payloads=["a"]), 2)
+    equal((client.payloads(name), client.call("last", name), client.call("holder", name)), (["a"] * 3, "a", token))
+    equal(client.error("lock", name, cancel_after=0.3), "Cancelled")
+    until(lambda: relay.losses == [b"FG.RELEASE"])
+    equal(client.call("is_held", name), True)
+    client.call("release", name)
+    equal((relay.losses, client.call("holder", name)), ([], None))
+
+
+@scenario
+def cancelled_waiter(run: Run) -> None:
+    holder, waiter, name = run.client(), run.client(), run.name
+    holder.call("lock", name)
+    equal(waiter.error("lock", name, ttl=3600, cancel_after=0.5), "Cancelled")
+    holder.call("release", name)
+    holder.call("lock", name, timeout=5)
+
+
+@scenario
+def waiter_that_is_cancelled_after_its_grant(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    observer, waiter = run.client(), run.client(run.servers.url(relay.port))
+    relay.is_silent = True
+    acquire = waiter.start("lock", name, ttl=3600, cancel_after=2)
+    until(lambda: observer.call("holder", name))
+    relay.is_silent = False
+    equal(waiter.failure(acquire), "Cancelled")
+    observer.call("lock", name)
+
+
+@scenario
+def forked_worker(run: Run) -> None:
+    client, name = run.client(), run.name
+    client.call("lock", name, ttl=2 * TTL)
+    # A child of Node inherits no objects.
+    inherited = [] if run.kind == "node" else ["LockLost", "ok", "ok"]
+    equal(client.call("fork", name), ["LockTaken", "ok", *inherited])
+    time.sleep(2 * TTL)
+    equal(client.call("write", name, payloads=["parent"]), 0)
+
+
+@scenario
+def blocked_event_loop(run: Run) -> None:
+    client, other, name = run.client(), run.client(), run.name
+    client.call("lock", name, ttl=TTL)
+    waiting = other.start("lock", name, timeout=2 * TTL)
+    client.call("block", seconds=2 * TTL)
+    if run.kind == "node":
+        other.result(waiting)
+        equal(client.error("write", name, payloads=["late"]), "LockLost")
+    else:
+        equal(other.failure(waiting), "LockTaken")
+        equal(client.call("write", name, payloads=["kept"]), 0)
+
+
+@scenario
+def follower(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    writer, reader = run.client(), run.client(run.servers.url(relay.port))
+    writer.call("lock", name)
+    for _ in range(3):
+        writer.call("write", name, payloads=["old"] * 900)
+    records = reader.call("read", name)
+    equal([offset for offset, _, _ in records], list(range(2700)))
+    equal(len(reader.call("read", name, bookmark=records[-3][2])), 2)
+    following = reader.start("follow", name, bookmark=reader.call("bookmark", name))
+    for payload in "abc":
+        relay.losses.append(b"FG.READ")
+        writer.call("write", name, payloads=[payload])
+        equal(reader.result(f"record {name}"), payload)
+    writer.call("release", name)
+    run.servers.raw.execute_command("FG.DELETE", run.servers.raw.execute_command("FG.ACQUIRE", name, 1000)[0], "ONCE")
+    equal(reader.failure(following), "HistoryChanged")
+
+
+@scenario
+def election(run: Run) -> None:
+    first, second, name = run.client(), run.client(), run.name
+    first.start("lead", name, ttl=TTL)
+    tokens = [first.result(f"elected {name}")]
+    second.start("lead", name, ttl=TTL)
+    first.pause()
+    tokens.append(second.result(f"elected {name}"))
+    first.resume()
+    second.kill()
+    tokens.append(first.result(f"elected {name}"))
+    equal(tokens, sorted(set(tokens), key=int))
+
+
+@scenario
+def closed_gate(run: Run) -> None:
+    client, other, name = run.client(), run.client(), run.name
+    client.call("lock", name, ttl=3600)
+    waiting = client.start("lock", name, ttl=3600)
+    run.await_waiters(1)
+    client.call("close")
+    equal(client.failure(waiting), "Other")
+    other.call("lock", name, timeout=5)
+    assert client.process.stdin
+    client.process.stdin.close()
+    equal(client.process.wait(TIMEOUT), 0)
+
+
+@scenario
+def tls_and_logins(run: Run) -> None:
+    certificate, key = (run.servers.directory / f"{run.kind}.{suffix}" for suffix in ("crt", "key"))
+    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=test -addext"
+    files = ["-out", str(certificate), "-keyout", str(key)]
+    subprocess.run(
+        ["openssl", *request.split(), "subjectAltName=IP:127.0.0.1", *files], check=True, capture_output=True
+    )
+    settings = (f"proxy.tls.certificate={certificate}", f"proxy.tls.key={key}", f"proxy.tls.client.ca={certificate}")
+    proxy, port = run.servers.start_proxy(*settings)
+    run.stack.callback(proxy.terminate)
+    identity = f"cert={certificate}&key={key}"
+    login = f"alice:{quote(SECRET, safe='')}@"
+    run.client(f"fencegate+tls://{login}127.0.0.1:{port}?ca={certificate}&{identity}").call("lock", run.name)
+    client = run.client("")
+    for url, error in {
+        f"tls://{login}127.0.0.1:{port}?{identity}&timeout=1s": "Unreachable",
+        f"tls://{login}localhost:{port}?ca={certificate}&{identity}&timeout=1s": "Unreachable",
+        f"tls://{login}127.0.0.1:{port}?ca={certificate}&timeout=1s": "Unreachable",
+        f"tcp://alice:not-her-secret@127.0.0.1:{run.servers.port}": "LoginRefused",
+        f"tcp://127.0.0.1:{run.servers.port}": "LoginRefused",
+        f"tcp://{login}127.0.0.1:{run.servers.port}?ca={certificate}": "Other",
+    }.items():
+        equal((url, client.error("connect", url=f"fencegate+{url}")), (url, error))
+
+
+@scenario
+def examples_of_the_manual(run: Run) -> None:
+    if run.kind == "asyncio":
+        return  # They are among Python's.
+    language, command = ("js", ["node", "--input-type=module"]) if run.kind == "node" else ("python", [sys.executable])
+    pages = (ROOT / "README.md").read_text() + (ROOT / "docs/python-and-node.md").read_text()
+    examples = re.findall(rf"^```{language}\n(.*?)^```", pages, re.DOTALL | re.MULTILINE)
+    assert len(examples) >= 2
+    for example in examples:
+        source = example if "import " in example else f"import fencegate\nurl = None\n{example}"
+        environment = os.environ | {"FENCEGATE_URL": run.servers.url()}
+        directory = Path(os.environ["NODE_DRIVER"]).parent
+        subprocess.run(command, input=source, text=True, env=environment, cwd=directory, check=True, timeout=TIMEOUT)
+
+
+def run_one(servers: Servers, name: str, kind: str) -> None:
+    with ExitStack() as stack:
+        try:
+            SCENARIOS[name](Run(servers, kind, f"{name}/{kind}", stack))
+        except Exception as failure:
+            raise AssertionError(f"{name} has failed with {kind}") from failure
+
+
+def main(fencegate: str, *names: str) -> None:
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # Unwinds, which ends the child processes.
+    with tempfile.TemporaryDirectory(prefix="fencegate-clients-") as directory, ExitStack() as stack:
+        servers = Servers(fencegate, Path(directory), stack)
+        for name in names or SCENARIOS:
+            start = time.monotonic()
+            with ThreadPoolExecutor(len(KINDS)) as threads:
+                list(threads.map(run_one, [servers] * len(KINDS), [name] * len(KINDS), KINDS))
+            print(f"passed: {name} ({time.monotonic() - start:.0f} s)", flush=True)
+        servers.command("audit", f"{directory}/data", "--verify")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
