@@ -1,6 +1,5 @@
 package io.fencegate.app.request;
 
-import io.fencegate.core.access.AccessTable;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
@@ -23,6 +22,7 @@ import io.fencegate.client.error.UnsafeTrimException;
 import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.fence.IssuerBinding;
 import io.fencegate.core.grant.LeaseEnd;
@@ -402,7 +402,8 @@ public final class ClientErrors {
                         + " fencegate sequencer access";
             case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
             case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
-            case TOO_MANY_RULES -> "the maximum number of access rules, " + AccessTable.RULES_MAX + ", is reached; remove one first";
+            case TOO_MANY_RULES ->
+                "the maximum number of access rules, " + AccessTable.RULES_MAX + ", is reached; remove one first";
             default -> "the sequencer refused the request";
         };
         return verdict + ": " + meaning;

@@ -174,7 +174,9 @@ record Explanation(String problem, String advice) {
                         "Permission denied",
                         "Check the access rules, and that the client ID belongs to this principal.");
             case TOO_MANY_RULES ->
-                new Explanation("There are too many access rules", "The limit is " + AccessTable.RULES_MAX + ". Remove one first.");
+                new Explanation(
+                        "There are too many access rules",
+                        "The limit is " + AccessTable.RULES_MAX + ". Remove one first.");
             case BAD_RULE -> new Explanation("Invalid access rule", "Check its principal, prefix and rights.");
             case LAST_OPERATOR -> new Explanation("The change would leave no operator", "Add an operator first.");
             case LIMIT_OUT_OF_RANGE ->
