@@ -11,6 +11,7 @@ import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.takeover.TrimGuard;
 import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Token;
 import java.lang.ref.Reference;
 import java.time.Duration;
@@ -69,6 +70,17 @@ public final class HeldLock implements AutoCloseable {
      */
     public boolean isHeld() {
         return tenure.isHeldBy(hold);
+    }
+
+    /**
+     * Like {@link #isHeld()}, but also asks the sequencer, and so sees a revocation at once. The lock of an external
+     * service is checked only by the clock.
+     *
+     * @return whether the lock was held at some time during the call
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
+     */
+    public boolean isConfirmed() {
+        return isHeld() && (Issuer.isMark(tenure.grant().seal()) || queries.isLive(tenure.grant()));
     }
 
     /**

@@ -90,7 +90,7 @@ public final class FencedTransactions {
                 OwnTransaction transaction = new OwnTransaction(connection, FenceTable.of(connection))) {
             final TransactionFence fence = transaction.begin(held);
             final T result = work.run(GuardedConnection.of(connection));
-            fence.verify();
+            fence.prepareCommit();
             connection.commit();
             return result;
         }

@@ -35,6 +35,7 @@ final class OwnTransaction implements AutoCloseable {
                 if (!fence.enter()) {
                     return fence;
                 }
+                fence.prepareCommit();
                 connection.commit();
             } catch (final SQLException failure) {
                 if (!FenceTable.isSerializationFailure(failure)) {

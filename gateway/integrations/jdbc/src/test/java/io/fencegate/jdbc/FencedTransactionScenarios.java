@@ -179,6 +179,22 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
+    void workThatCommitsInSqlDoesNotEscapeTheFence() throws Exception {
+        final String name = newCounter();
+        final AtomicInteger successors = new AtomicInteger();
+        assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, name), connection -> {
+                    execute(connection, "COMMIT");
+                    Await.until(() -> threads.submit(() -> increment(plain(SERIALIZABLE), takeOver(name)))
+                                    .get()
+                            == successors.incrementAndGet());
+                    execute(connection, "UPDATE " + name + " SET n = -1", "COMMIT");
+                }));
+        assertEquals(successors.get(), database.execute("SELECT n FROM " + name));
+    }
+
+    @Test
     void namesThatDifferOnlyInCaseHaveTheirOwnFences() throws Exception {
         final HeldLock lower = acquire(oldGate, newCounter());
         FencedTransactions.run(

@@ -98,12 +98,14 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
     }
 
     private void join(final HeldLock held) {
-        if (!TransactionSynchronizationManager.hasResource(dataSource)) {
-            throw new IllegalTransactionStateException(
-                    "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
-        }
+        final boolean isBound = TransactionSynchronizationManager.hasResource(dataSource);
         final Connection connection = DataSourceUtils.getConnection(dataSource);
         try {
+            // Spring also binds a connection that a transaction on another database has used.
+            if (!isBound || connection.getAutoCommit()) {
+                throw new IllegalTransactionStateException(
+                        "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
+            }
             for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
                 if (other instanceof JoinedFence earlier) {
                     earlier.giveWay(dataSource, held.name());

@@ -47,7 +47,7 @@ final class JoinedFence implements TransactionSynchronization {
     public void beforeCommit(final boolean isReadOnly) {
         try {
             if (!isReplaced) {
-                fence.verify();
+                fence.prepareCommit();
             }
         } catch (final SQLException failure) {
             throw translate(failure);

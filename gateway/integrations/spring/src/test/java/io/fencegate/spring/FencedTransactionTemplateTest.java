@@ -65,9 +65,9 @@ class FencedTransactionTemplateTest {
             refusesASnapshotThatLacksAnEarlierHoldersCommit();
             endsTheTransactionOfAPausedHolder();
             refusesAShedLockJobThatHasASuccessor();
-            final FencedTransactionTemplate mismatched = new FencedTransactionTemplate(
+            aRevokedHolderDoesNotEndItsSuccessorsTransaction();
+            refusesTheManagerOfAnotherDatabase(
                     source, new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
-            assertThrows(IllegalTransactionStateException.class, () -> mismatched.run(takeOver(), this::increment));
         }
     }
 
@@ -125,6 +125,30 @@ class FencedTransactionTemplateTest {
                 .executeWithLock(
                         job, new LockConfiguration(Instant.now(), "counter", Duration.ofHours(1), Duration.ZERO));
         assertEquals(6, count());
+    }
+
+    private void aRevokedHolderDoesNotEndItsSuccessorsTransaction() {
+        final HeldLock old = takeOver();
+        outer.executeWithoutResult(status -> fenced.run(takeOver(), () -> {
+            increment();
+            CompletableFuture.runAsync(
+                            () -> assertThrows(LockLostException.class, () -> fenced.run(old, this::increment)))
+                    .join();
+        }));
+        assertEquals(7, count());
+    }
+
+    private void refusesTheManagerOfAnotherDatabase(final DataSource source, final PlatformTransactionManager other) {
+        final FencedTransactionTemplate mismatched = new FencedTransactionTemplate(source, other);
+        final HeldLock held = takeOver();
+        assertThrows(IllegalTransactionStateException.class, () -> mismatched.run(held, this::increment));
+        assertThrows(
+                IllegalTransactionStateException.class,
+                () -> new TransactionTemplate(other).executeWithoutResult(status -> {
+                    count();
+                    mismatched.run(held, this::increment);
+                }));
+        assertEquals(7, count());
     }
 
     /** Without renewals, the holder does not learn that its lease has ended. */

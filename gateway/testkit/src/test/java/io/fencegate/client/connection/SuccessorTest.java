@@ -44,6 +44,16 @@ class SuccessorTest {
     }
 
     @Test
+    void aConfirmationSeesARevocationAtOnce(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        try (HeldLock held = gate.mutex("revoked", TTL).acquire()) {
+            assertTrue(held.isConfirmed());
+            kit.expireLease("revoked");
+            assertFalse(held.isConfirmed());
+        }
+    }
+
+    @Test
     void anyResponseWithAHigherTokenEndsTheTenure(
             final EmbeddedFencegate kit, final FencegateConnection gate, final FencegateConnection other)
             throws Exception {

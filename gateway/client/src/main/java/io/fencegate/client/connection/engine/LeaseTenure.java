@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long TTL_MIN_MS = 50;
+    static final long TTL_MIN_MS = 50;
     private static final long DELAY_MAX_MS = TimeUnit.HOURS.toMillis(24);
 
     /** Below feature level 5, a closing connection waits this long for the end of a minimum hold time. Otherwise the lease expires. */

@@ -5,8 +5,14 @@ import io.fencegate.client.LastRecord;
 import io.fencegate.client.PendingRead;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.client.takeover.TrimGuard;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -26,20 +32,21 @@ public final class Queries {
     /** By partition, because a gateway session carries one read at a time. Guarded by the loop's mutex. */
     private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
 
-    private final QueryQueue<LeaseState> descriptions =
-            new QueryQueue<>("sequencer", (client, name) -> client.offerDescribe(name)::state, LeaseState::token);
+    private final QueryQueue<LeaseState> descriptions = new QueryQueue<>("sequencer", LeaseState::token);
+    private final QueryQueue<LeaseAnswer> confirmations = new QueryQueue<>("sequencer", LeaseAnswer::token);
 
     public Queries(final ClientLoop loop, final SharedReads feeds) {
         this.loop = loop;
         this.feeds = feeds;
 
         loop.add(descriptions);
+        loop.add(confirmations);
     }
 
     public Optional<LastRecord> read(final String name) {
         loop.checkGateway();
         try {
-            return Optional.of(readsOf(name).call(name));
+            return Optional.of(readsOf(name).call(name, client -> new PendingRead(client, name)::poll));
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
                 return Optional.empty();
@@ -53,7 +60,28 @@ public final class Queries {
     }
 
     public LeaseState describe(final String name) {
-        return descriptions.call(name);
+        return descriptions.call(name, client -> client.offerDescribe(name)::state);
+    }
+
+    /** Returns whether the sequencer still has a lease. It asks with the shortest renewal, which needs no other right. */
+    public boolean isLive(final Grant grant) {
+        final LeaseAnswer response = confirmations.call(grant.resource(), client -> {
+            final SequencerLink link = client.leaseCalls().link();
+            final LeaseCommand renewal =
+                    LeaseCommand.renew(link.engine().requestIds().next(), grant, LeaseTenure.TTL_MIN_MS);
+            link.engine().start(renewal, System.nanoTime());
+            return () -> {
+                if (renewal.isTimedOut()) {
+                    throw link.unreachable(renewal);
+                }
+                return renewal.isDone() ? renewal.answer() : null;
+            };
+        });
+        if (response.verdict() == LeaseVerdict.LEASE_LOST) {
+            return false;
+        }
+        Refusals.check(grant, response, LeaseVerdict.RENEWED);
+        return true;
     }
 
     /** Returns the queue of reads for a resource's partition. */
@@ -62,35 +90,30 @@ public final class Queries {
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
-                final QueryQueue<LastRecord> queue = new QueryQueue<>(
-                        "gateway", (client, name) -> new PendingRead(client, name)::poll, LastRecord::token);
+                final QueryQueue<LastRecord> queue = new QueryQueue<>("gateway", LastRecord::token);
                 loop.add(queue);
                 return queue;
             });
         });
     }
 
-    private record Query<T>(String name, long createdNs, CompletableFuture<T> result) {}
+    private record Query<T>(
+            String name, Function<FencegateClient, Supplier<T>> start, long createdNs, CompletableFuture<T> result) {}
 
     /** Runs the queries to one server in order. A started query yields null until it has its response. */
     private final class QueryQueue<T> implements Task {
         private final Deque<Query<T>> queries = new ArrayDeque<>();
         private final String server;
-        private final BiFunction<FencegateClient, String, Supplier<T>> start;
         private final ToLongFunction<T> tokenOf;
         private Supplier<T> running;
 
-        QueryQueue(
-                final String server,
-                final BiFunction<FencegateClient, String, Supplier<T>> start,
-                final ToLongFunction<T> tokenOf) {
+        QueryQueue(final String server, final ToLongFunction<T> tokenOf) {
             this.server = server;
-            this.start = start;
             this.tokenOf = tokenOf;
         }
 
-        T call(final String name) {
-            final Query<T> query = new Query<>(name, System.nanoTime(), new CompletableFuture<>());
+        T call(final String name, final Function<FencegateClient, Supplier<T>> start) {
+            final Query<T> query = new Query<>(name, start, System.nanoTime(), new CompletableFuture<>());
             loop.update(() -> {
                 loop.checkOpen();
                 queries.add(query);
@@ -112,7 +135,7 @@ public final class Queries {
                     return false;
                 }
                 if (running == null) {
-                    running = start.apply(loop.client(), query.name());
+                    running = query.start().apply(loop.client());
                 }
                 final T response = running.get();
                 if (response == null) {

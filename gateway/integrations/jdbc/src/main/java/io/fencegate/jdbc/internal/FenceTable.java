@@ -53,8 +53,8 @@ public abstract class FenceTable {
     /** Terminates the session that has a named lock, if one has. */
     abstract void terminateOwner(long key) throws SQLException;
 
-    /** Returns whether {@link #token} never waits for another transaction. */
-    abstract boolean readsWithoutLocks() throws SQLException;
+    /** Makes a commit fail, or lets it succeed again, if a commit would end the named locks. */
+    abstract void forbidCommit(String resource, boolean isForbidden) throws SQLException;
 
     /** Inserts a row with token 0, unless there is one. */
     abstract void insertIfAbsent(String resource) throws SQLException;
@@ -91,7 +91,7 @@ public abstract class FenceTable {
                 : failure;
     }
 
-    final long token(final String resource) throws SQLException {
+    private long token(final String resource) throws SQLException {
         return number("SELECT token FROM fencegate_fences WHERE resource = ?", resource);
     }
 

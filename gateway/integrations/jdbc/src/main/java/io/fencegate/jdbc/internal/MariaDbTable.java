@@ -50,10 +50,9 @@ final class MariaDbTable extends FenceTable {
         }
     }
 
+    /** The named locks outlast a commit, so a successor still terminates the session before it begins. */
     @Override
-    boolean readsWithoutLocks() throws SQLException {
-        return connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
-    }
+    void forbidCommit(final String resource, final boolean isForbidden) {}
 
     /** A locking read of a missing row would lock a gap, and two names could then deadlock. */
     @Override

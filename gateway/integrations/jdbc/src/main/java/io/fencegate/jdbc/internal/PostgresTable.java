@@ -20,7 +20,8 @@ final class PostgresTable extends FenceTable {
     @Override
     String definition() {
         return "CREATE TABLE IF NOT EXISTS fencegate_fences"
-                + " (resource text PRIMARY KEY, token bigint NOT NULL, nonce bigint NOT NULL)";
+                + " (resource text PRIMARY KEY, token bigint NOT NULL, nonce bigint NOT NULL,"
+                + " pending text REFERENCES fencegate_fences DEFERRABLE INITIALLY DEFERRED)";
     }
 
     @Override
@@ -40,9 +41,11 @@ final class PostgresTable extends FenceTable {
                 key);
     }
 
+    /** No resource has a line break in its name, so the deferred foreign key is violated. */
     @Override
-    boolean readsWithoutLocks() {
-        return true;
+    void forbidCommit(final String resource, final boolean isForbidden) throws SQLException {
+        final String pending = isForbidden ? "E'the work of a fenced transaction must not commit\\n'" : "NULL";
+        number("UPDATE fencegate_fences SET pending = " + pending + " WHERE resource = ?", resource);
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * commit. Each transaction also writes a nonce there, so that a snapshot from before its commit is detected.
  *
  * <p>Two named locks keep a paused holder from blocking its successor. A transaction first takes that of its token, and
- * then that of the resource. Whoever has the second one therefore has another token, and may be terminated.
+ * then that of the resource. Whoever has the second one therefore has another token, and the current holder may terminate it.
  */
 public final class TransactionFence {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -72,17 +72,19 @@ public final class TransactionFence {
             final long tokenStored = table.lockRow(name);
             refuseIfStale(held, tokenStored);
             table.update(name, token, nonce);
+            table.forbidCommit(name, true);
             return tokenStored < token;
         } catch (final SQLException failure) {
             throw table.explained(failure, null);
         }
     }
 
-    /** Throws if the transaction has failed or was rolled back, which the work may not have noticed. */
-    public void verify() throws SQLException {
+    /** Allows the commit. Throws if the transaction has failed or was rolled back, which the work may have missed. */
+    public void prepareCommit() throws SQLException {
         if (table.lockedNonce(name) != nonce) {
             throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
         }
+        table.forbidCommit(name, false);
     }
 
     /** Lets this thread enter the fence again, on the same connection. */
@@ -105,15 +107,23 @@ public final class TransactionFence {
     private void lock(final long key, final boolean mayTerminate) throws SQLException {
         long patientUntilNs = System.nanoTime() + PATIENCE_NS;
         for (long pauseMs = 1; !table.tryLock(key); pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
-            final boolean isDue = mayTerminate && System.nanoTime() - patientUntilNs >= 0;
-            refuseIfStale(held, isDue && table.readsWithoutLocks() ? table.token(name) : 0);
-            if (isDue) {
+            refuseIfStale(held, 0);
+            if (mayTerminate && System.nanoTime() - patientUntilNs >= 0) {
+                // The owner may be a successor whose token is not committed yet. A pause can outdate the first check.
+                confirmLease();
                 table.terminateOwner(key);
+                confirmLease();
                 patientUntilNs = System.nanoTime() + PATIENCE_NS;
             }
             pause(pauseMs);
         }
         keysLocked.add(key);
+    }
+
+    private void confirmLease() {
+        if (!held.isConfirmed()) {
+            throw new LockLostException(name, token, "its lease has ended", null);
+        }
     }
 
     private void pause(final long milliseconds) throws SQLException {
