@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.proxy.FakeBackend.Pending;
+import io.fencegate.proxy.backend.AcquireStatus;
 import io.fencegate.proxy.backend.Acquired;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.testsupport.Await;
@@ -39,6 +40,13 @@ class LifecycleTest extends ProxyFixture {
         append.succeed(0L);
         assertEquals(":0", client.reply());
         client.expectEnd();
+
+        final RawClient locker = connect().write("FG.ACQUIRE a 50 ID 0123456789abcdef BLOCK 0\n");
+        final Pending acquire = backend.expect("acquire a 50 0 0123456789abcdef 0 0");
+        locker.socket.shutdownOutput();
+        assertEquals("+PONG", connect().call("PING"));
+        acquire.succeed(new AcquireStatus(LEASE, 0));
+        assertEquals("['t' '7' :0]", locker.reply());
     }
 
     @Test

@@ -16,6 +16,7 @@ public final class Call {
     private Outcome<?> outcome;
     private boolean mayBlock;
     private boolean isLast;
+    private boolean isPlainAcquire;
 
     /** {@code onDone} runs when the reply is known, possibly inside the backend, which it must not call. */
     public Call(final Request request, final Runnable onDone) {
@@ -35,8 +36,9 @@ public final class Call {
         return command == Command.APPEND;
     }
 
-    public boolean isAcquire() {
-        return command == Command.ACQUIRE;
+    /** Returns whether it is an acquire without a request ID, whose lease nobody else could collect. */
+    public boolean isPlainAcquire() {
+        return isPlainAcquire;
     }
 
     public boolean isDone() {
@@ -72,6 +74,10 @@ public final class Call {
 
     void markBlocking(final long waitMs) {
         mayBlock = waitMs > 0;
+    }
+
+    void markPlainAcquire() {
+        isPlainAcquire = true;
     }
 
     void markLast() {

@@ -22,6 +22,7 @@ final class FencegateCommands {
         final long ttlMs = arguments.number("ttl-ms");
         final long waitMs = arguments.accept("WAIT") ? arguments.number("WAIT") : 0;
         if (arguments.remaining() == 0) {
+            call.markPlainAcquire();
             call.markBlocking(waitMs);
             session.caller().acquire(name, ttlMs, waitMs, call.result(Replies::acquired));
             return;

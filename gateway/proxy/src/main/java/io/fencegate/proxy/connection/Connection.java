@@ -110,7 +110,7 @@ final class Connection {
     /** The client may have closed only its sending side, so the running calls still get their replies. */
     void onInputEnded() {
         hasInputEnded = true;
-        if (pipeline.isAcquiring() || undeliveredTicket != null) {
+        if (pipeline.runsPlainAcquire() || undeliveredTicket != null) {
             close();
         } else {
             drain();

@@ -91,8 +91,8 @@ final class Pipeline {
         return isRunning() && running.peek().isBlocked();
     }
 
-    boolean isAcquiring() {
-        return isRunning() && running.peek().isAcquire();
+    boolean runsPlainAcquire() {
+        return isRunning() && running.peek().isPlainAcquire();
     }
 
     /** Drops all calls. Returns the ticket of a lease that one of them has acquired, or null. */

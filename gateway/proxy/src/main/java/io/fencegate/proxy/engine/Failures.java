@@ -78,6 +78,10 @@ final class Failures {
                     + ". Check the principal's rights on the name; FG.HOLDER needs"
                     + " watch. Only the principal that acquired a lease can renew or release it.";
         }
+        if (verdictOf(cause).equals(LeaseVerdict.REQUEST_MISMATCH.name())) {
+            return "This ID and SERIAL were sent with another TTL or WAIT: " + cause.details()
+                    + ". Repeat an acquire unchanged, or give a new one another SERIAL.";
+        }
         if (verdictOf(cause).equals(Verdict.WRONG_PARTITION.name())) {
             return "The proxy's list of gateways is incomplete or out of order, as after a split: " + cause.details()
                     + ". Restart the proxy with the gateways of all partitions in order, separated by semicolons.";

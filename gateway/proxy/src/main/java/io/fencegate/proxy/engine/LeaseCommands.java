@@ -57,6 +57,10 @@ final class LeaseCommands {
         };
         final UnaryOperator<LeaseCommand> releaseIfGranted = last -> {
             final LeaseAnswer response = last.answer();
+            if (response.verdict() == LeaseVerdict.CANCELLED) {
+                // That is also the response if the sequencer has granted the acquire, and has forgotten it since.
+                return key.holderQuery(last);
+            }
             if (response.verdict() != LeaseVerdict.NOT_WAITING || response.holder() != key.clientId()) {
                 return null;
             }

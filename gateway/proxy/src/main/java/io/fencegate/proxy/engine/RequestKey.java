@@ -20,11 +20,12 @@ record RequestKey(String name, long clientId, long requestId) {
     // A cancellation's request ID must be just above the acquire's, so that it may overtake it.
     private static final int CANCELLATION = 1;
     private static final int EXPIRY = 2;
+    private static final int HOLDER_QUERY = 3;
     private static final int STRIDE = 4;
 
     static RequestKey of(final String principal, final String name, final RequestId request) {
         final long clientId = hashOf(principal + "\n" + request.id()) | 1;
-        // Neither this nor the two after it can be 0.
+        // It is odd, and so never 0.
         final long first = hashOf(name + "\n" + request.id()) * STRIDE + 1;
         return new RequestKey(name, clientId, first + request.serial() * STRIDE);
     }
@@ -41,6 +42,11 @@ record RequestKey(String name, long clientId, long requestId) {
     /** Like {@link #cancellations()}, for a waiter that has gone. */
     LongFunction<LeaseCommand> expiries() {
         return cancellations(EXPIRY);
+    }
+
+    /** Returns a command that cancels nothing. Its refusal names the holder, and needs no right to watch. */
+    LeaseCommand holderQuery(final LeaseCommand cancellation) {
+        return LeaseCommand.cancelWait(requestId + HOLDER_QUERY, cancellation);
     }
 
     /** The sequencer refuses the ID if it has just evicted that response. The repeat then needs a new one. */

@@ -5,6 +5,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +29,10 @@ final class ChainCheck {
         }
         try {
             // Clients evidently put up with a flaw that the current chain has.
-            final Optional<String> flaw = flaw(next, now);
-            if (flaw.isPresent() && !flaw.equals(flaw(current, now))) {
-                return flaw;
+            final List<String> flaws = flaws(next, now);
+            flaws.removeAll(flaws(current, now));
+            if (!flaws.isEmpty()) {
+                return Optional.of(flaws.get(0));
             }
             if (isIntermediateLost(current, next)) {
                 return Optional.of("lacks the intermediate certificate of "
@@ -46,31 +48,33 @@ final class ChainCheck {
         }
     }
 
-    private static Optional<String> flaw(final List<X509Certificate> chain, final Instant now)
+    private static List<String> flaws(final List<X509Certificate> chain, final Instant now)
             throws CertificateParsingException {
+        final List<String> flaws = new ArrayList<>();
         for (final X509Certificate certificate : chain) {
             final Instant from = certificate.getNotBefore().toInstant();
             final Instant until = certificate.getNotAfter().toInstant();
             if (now.isBefore(from) || now.isAfter(until)) {
-                return Optional.of("has a certificate that is valid only from " + from + " to " + until);
+                flaws.add("has a certificate that is valid only from " + from + " to " + until);
             }
         }
         for (int i = 1; i < chain.size(); i++) {
             if (!isSignedBy(chain.get(i - 1), chain.get(i))) {
-                return Optional.of("has a certificate that the next one in the file has not signed");
+                flaws.add("has a certificate that the next one in the file has not signed");
             }
         }
         final X509Certificate leaf = chain.get(0);
         final List<String> usages = leaf.getExtendedKeyUsage();
         if (usages != null && usages.stream().noneMatch(SERVER_USAGES::contains)) {
-            return Optional.of("is not for TLS servers");
+            flaws.add("is not for TLS servers");
         }
         if (leaf.getPublicKey() instanceof RSAPublicKey key && key.getModulus().bitLength() < RSA_BITS_MIN) {
-            return Optional.of("has an RSA key of fewer than " + RSA_BITS_MIN + " bits");
+            flaws.add("has an RSA key of fewer than " + RSA_BITS_MIN + " bits");
         }
-        return leaf.getSigAlgName().matches("(?i)(MD5|SHA1)with.*")
-                ? Optional.of("is signed with " + leaf.getSigAlgName())
-                : Optional.empty();
+        if (leaf.getSigAlgName().matches("(?i)(MD5|SHA1)with.*")) {
+            flaws.add("is signed with " + leaf.getSigAlgName());
+        }
+        return flaws;
     }
 
     /** The file may be half written, or be a leaf's file in place of the whole chain's. */

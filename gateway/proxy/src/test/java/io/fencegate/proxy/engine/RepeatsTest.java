@@ -136,6 +136,16 @@ class RepeatsTest {
     }
 
     @Test
+    void aCancellationReleasesALeaseWhoseAcquireTheSequencerHasForgotten() {
+        final String ticket = tryLock(here, request).value().lease().ticket();
+        for (int i = 0; i < 300; i++) {
+            here.renew(ticket).value();
+        }
+        here.cancel(name, request).value();
+        assertNull(here.holder(name).value());
+    }
+
+    @Test
     void aWaiterThatHasGoneLeavesTheQueueButNoLeaseIsReleased() {
         final String other = name + "/moved";
         final String ticket = here.lock(other);

@@ -85,15 +85,10 @@ public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCo
 
     /** Like {@link #acquire}, for another holder than the engine's client. */
     public void acquireAs(final long holderId, final long leaseTtlMs, final long queueWaitMs, final long realNs) {
-        start(State.ACQUIRING, null, realNs);
-        clientId = holderId;
-        ttlMs = leaseTtlMs;
-        waitMs = queueWaitMs;
-        repeatedRequestId = 0;
-        work();
+        repeatAcquire(holderId, 0, leaseTtlMs, queueWaitMs, realNs);
     }
 
-    /** Like {@link #acquireAs}, for a request that any process may have sent before. It never gets another request ID. */
+    /** Like {@link #acquireAs}, for a request that any process may have sent before. It keeps its ID; 0 means a new one. */
     public void repeatAcquire(
             final long holderId,
             final long requestId,
