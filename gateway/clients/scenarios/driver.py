@@ -9,6 +9,7 @@ import threading
 import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from typing import Any
 
 import redis
@@ -129,6 +130,16 @@ class Sync:
                 times.append(time.perf_counter() - start)
         return times
 
+    def misuse(self, name: str) -> bool:
+        released = self.gate.lock(f"{name}/released")
+        released.release()
+        with suppress(RuntimeError), released:
+            return False
+        with suppress(TypeError):
+            self.locks[name].on_lost(asyncio.sleep)  # type: ignore[arg-type]
+            return False
+        return True
+
     def close(self) -> None:
         self.gate.close()
 
@@ -143,7 +154,11 @@ class Async:
 
     async def lock(self, name: str, cancel_after: float | None = None, **options: float) -> str:
         held = self.locks[name] = await asyncio.wait_for(self.gate.acquire(name, **options), cancel_after)
-        held.on_lost(lambda loss: report({"id": f"lost {name}", "result": loss.verdict}))
+
+        async def on_lost(loss: fencegate.LockLost) -> None:
+            report({"id": f"lost {name}", "result": loss.verdict})
+
+        held.on_lost(on_lost)
         return str(held.token)
 
     async def write(self, name: str, payloads: list[str], if_next: int | None = None) -> int:
@@ -216,6 +231,14 @@ class Async:
             times.append(time.perf_counter() - start)
         await peer.connection_pool.disconnect()
         return times
+
+    async def misuse(self, name: str) -> bool:
+        released = await self.gate.acquire(f"{name}/released")
+        await released.release()
+        with suppress(RuntimeError):
+            async with released:
+                return False
+        return True
 
     async def close(self) -> None:
         await self.context.__aexit__(None, None, None)

@@ -64,6 +64,7 @@ def writes_and_refusals(run: Run) -> None:
     equal(client.error("write", name, payloads=["a"], if_next=0), "OffsetMismatch")
     equal(client.error("write", name, payloads=["b", "x" * 100_000]), "InvalidRequest")
     equal(client.call("write", name, payloads=["b", "ü\r\n"]), 1)
+    equal(client.call("misuse", name), True)
     equal(client.payloads(name), ["a", "b", "ü\r\n"])
     equal(client.error("lock", name, timeout=0), "LockTaken")
     equal(client.error("lock", name, timeout=0.2), "LockTaken")
@@ -138,6 +139,19 @@ def silent_proxy(run: Run) -> None:
     relay.is_silent = True
     equal(client.call("write", name, payloads=["once"]), 0)
     equal(client.payloads(name), ["once"])
+
+
+@scenario
+def acquire_that_a_proxy_delays(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")
+    relay.flowing.clear()
+    client.call("lock", name, ttl=3600, timeout=30)
+    client.call("release", name)
+    client.call("cycles", count=140)
+    relay.flowing.set()
+    until(lambda: relay.delayed_replies)
+    equal(client.call("holder", name), None)
 
 
 @scenario

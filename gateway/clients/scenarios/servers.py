@@ -97,6 +97,9 @@ class Relay(socketserver.ThreadingTCPServer):
         self.port: int = self.socket.getsockname()[1]
         self.losses: list[bytes] = []
         self.is_silent = False
+        self.flowing = threading.Event()  # Requests wait while it is clear.
+        self.flowing.set()
+        self.delayed_replies: list[bytes] = []
         self._proxy_port = proxy_port
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
@@ -110,7 +113,10 @@ class Relay(socketserver.ThreadingTCPServer):
             while data := (source := select.select([request, proxy], [], [])[0][0]).recv(65536):
                 if source is request:
                     loss = next((command for command in self.losses if command in data.upper()), None)
+                    is_delayed = not self.flowing.is_set() and self.flowing.wait()
                     proxy.sendall(data)
+                    if is_delayed:
+                        self.delayed_replies.append(proxy.recv(65536))
                 elif loss:
                     with suppress(ValueError):
                         self.losses.remove(loss)

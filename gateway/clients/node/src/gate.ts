@@ -1,4 +1,5 @@
 import { setMaxListeners } from "node:events";
+import { checkName, checkOptions } from "./arguments.js";
 import { InDoubtError, LockLostError } from "./errors.js";
 import { BLOCK_MS, Exchange } from "./exchange.js";
 import type { HeldLock } from "./held.js";
@@ -49,7 +50,9 @@ export class Gate {
   }
 
   /** Waits for a lock, and fences its earlier holders. It is not reentrant, and fails with `LockTakenError` in time. */
-  lock(name: string, options: LockOptions = {}): Promise<HeldLock> {
+  async lock(name: string, options: LockOptions = {}): Promise<HeldLock> {
+    checkName(name);
+    checkOptions(options, "ttlMs", "timeoutMs", "signal");
     return this.#locks.acquire(name, options, this.#orClosing(options.signal));
   }
 
@@ -136,6 +139,8 @@ export class Gate {
   }
 
   async *#records(name: string, options: ReadOptions, isFollowing: boolean): AsyncGenerator<LogRecord, void> {
+    checkName(name);
+    checkOptions(options, "from", "signal");
     let from: string | number | Buffer = options.from ?? "start";
     if (String(from).toLowerCase() === "next") {
       throw new TypeError('Reading begins only with the first iteration, so pass gate.bookmark(name) and not "next"');

@@ -1,4 +1,5 @@
-import { FencegateError, InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
+import { bytesOf, checkOptions } from "./arguments.js";
+import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange, now, warn } from "./exchange.js";
 import type { Pool } from "./pool.js";
 
@@ -85,7 +86,8 @@ export class HeldLock {
    * It fails with `OffsetMismatchError` unless that offset is `ifNext`, and with `LockLostError` once the lock is lost.
    */
   async write(payloads: Payload | readonly Payload[], options: { ifNext?: number } = {}): Promise<number> {
-    const copies = [payloads].flat().map((payload) => Buffer.from(payload));
+    checkOptions(options, "ifNext");
+    const copies = [payloads].flat().map(bytesOf);
     if (this.#release) {
       throw this.loss ?? new Error(`The lock is released: resource=${this.name}`);
     }
@@ -140,10 +142,9 @@ export class HeldLock {
   }
 
   #failureOfAppend(cause: Error, isInDoubt: boolean): Error {
-    // The proxy gives these two verdicts only after it has looked for an earlier attempt in the log.
-    const isChecked = cause instanceof FencegateError && ["STALE_TOKEN", "OFFSET_MISMATCH"].includes(cause.verdict);
     let error = cause;
-    if (isInDoubt && !isChecked) {
+    // Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
+    if (isInDoubt) {
       error = new InDoubtError("IN_DOUBT", `The write may have been stored: resource=${this.name}. ${cause.message}`);
     } else if (cause instanceof OffsetMismatchError) {
       error = new LockLostError(cause.verdict, cause.detail);

@@ -48,7 +48,7 @@ class Ids {
 
 /** Acquires the locks of one gate, and ends them when it closes. */
 export class Locks {
-  readonly #ids = new Ids();
+  #ids = new Ids();
   readonly #held = new Set<HeldLock>();
   readonly #unfinished = new Set<Promise<unknown>>();
   #serial = 0;
@@ -90,7 +90,8 @@ export class Locks {
     const end = now() + timeoutMs;
     const deadline = end + (timeoutMs === 0 ? this.settings.timeoutMs : GRACE_MS);
     const exchange = new Exchange(this.pool, deadline, this.settings.timeoutMs / 3, signal);
-    const [id, giveBack] = this.#ids.take(name);
+    const ids = this.#ids;
+    const [id, giveBack] = ids.take(name);
     for (let failures = 0; ;) {
       const request: Request = ["ID", id, "SERIAL", this.#serial++];
       const startedAt = now();
@@ -114,6 +115,11 @@ export class Locks {
         if (!(error instanceof FencegateError && STARTS_AGAIN.includes(error.verdict)) || failures === STARTS_MAX) {
           void this.#track(this.#cancel(name, request, giveBack));
           throw error;
+        }
+      } finally {
+        // A delayed copy of an acquire is harmless only until later commands of its ID evict its response.
+        if (exchange.isInDoubt && ids === this.#ids) {
+          this.#ids = new Ids();
         }
       }
     }

@@ -71,6 +71,7 @@ export class Pool {
   #take(): Connection {
     for (let idle = this.#idle.pop(); idle; idle = this.#idle.pop()) {
       if (idle.redis.status === "ready") {
+        idle.redis.stream.ref();
         return idle;
       }
     }
@@ -103,6 +104,8 @@ export class Pool {
 
   #giveBack(connection: Connection, isReusable: boolean): void {
     if (isReusable && connection.moves === this.#moves && this.#idle.length < IDLE_MAX && !this.#isClosed) {
+      // An idle gate does not keep the process alive, but the timer of a held lock does.
+      connection.redis.stream.unref();
       this.#idle.push(connection);
     } else {
       connection.redis.disconnect();

@@ -84,6 +84,16 @@ const operations = {
     }
     return times;
   },
+  async misuse({ name }) {
+    const held = locks.get(name);
+    const calls = [
+      held.write("a", "b"),
+      held.write("a", { if_next: 9 }),
+      gate.read(name, "start").next(),
+      gate.lock(name, 5000),
+    ];
+    return (await Promise.allSettled(calls)).every(({ reason }) => reason instanceof TypeError);
+  },
   close: () => gate.close(),
 };
 

@@ -4,10 +4,12 @@ import os
 import threading
 from collections.abc import Callable, Sequence
 from time import monotonic
-from typing import Any
+from typing import Any, TypeAlias
 
 from ._errors import FencegateError, InDoubt, LockLost, OffsetMismatch
 from ._exchange import Exchange, Operation, log
+
+Payload: TypeAlias = bytes | bytearray | memoryview | str
 
 
 class Lease:
@@ -72,15 +74,18 @@ class Lease:
             was_closed, self.is_closed = self.is_closed, True
         return not was_closed
 
-    def append(self, payloads: Sequence[bytes | str], if_next: int | None) -> Operation[int]:
+    def check_open(self) -> None:
+        if self.is_closed:
+            raise RuntimeError(f"The lock is released, so acquire it again: resource={self.name}")
+
+    def append(self, payloads: Sequence[Payload], if_next: int | None) -> Operation[int]:
         if loss := self.loss():
             self.is_loss_seen = True
             raise loss
-        if self.is_closed:
-            raise RuntimeError(f"The lock is released: resource={self.name}")
-        if not all(isinstance(payload, bytes | str) for payload in payloads):
-            raise TypeError("A payload must be bytes or str")
-        data = [payload.encode() if isinstance(payload, str) else payload for payload in payloads]
+        self.check_open()
+        if not all(isinstance(payload, Payload) for payload in payloads):
+            raise TypeError("A payload must be bytes or str. For a batch, call write(a, b) or write(*payloads).")
+        data = [payload.encode() if isinstance(payload, str) else bytes(payload) for payload in payloads]
         offset = self.next_offset
         # The proxy would take an earlier offset for a repeat, and accept it if the payload were the same.
         if if_next is not None and if_next != offset:
@@ -97,8 +102,8 @@ class Lease:
         return offset
 
     def _failure_of_append(self, error: FencegateError, in_doubt: bool) -> FencegateError:
-        # The proxy gives these two verdicts only after it has looked for an earlier attempt in the log.
-        if in_doubt and error.verdict not in ("STALE_TOKEN", "OFFSET_MISMATCH"):
+        # Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
+        if in_doubt:
             error = InDoubt("IN_DOUBT", f"The write may have been stored: resource={self.name}. {error.message}")
         elif isinstance(error, OffsetMismatch):
             error = LockLost(error.verdict, error.message)

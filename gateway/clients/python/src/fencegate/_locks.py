@@ -38,14 +38,20 @@ class _Ids:
             lent = self._lent.setdefault(name, set())
             index = next(index for index in itertools.count() if index not in lent)
             lent.add(index)
-        return f"{self._prefix}-{index}", partial(self._give_back, name, index)
+            return f"{self._prefix}-{index}", partial(self._give_back, self._lent, name, index)
 
-    def _give_back(self, name: str, index: int) -> None:
+    def retire(self, request_id: str) -> None:
+        """Changes all IDs. A delayed copy of an acquire is harmless only until later commands evict its response."""
         with self._mutex:
-            lent = self._lent.get(name, set())
+            if request_id.startswith(self._prefix):
+                self._prefix, self._lent = secrets.token_hex(16), {}
+
+    def _give_back(self, lent_by_name: dict[str, set[int]], name: str, index: int) -> None:
+        with self._mutex:
+            lent = lent_by_name.get(name, set())
             lent.discard(index)
             if not lent:
-                self._lent.pop(name, None)
+                lent_by_name.pop(name, None)
 
 
 class Locks:
@@ -61,6 +67,8 @@ class Locks:
 
     def acquire(self, name: str, ttl: float | None, timeout: float | None) -> Operation[Lease]:
         ttl = self._settings.ttl if ttl is None else ttl
+        if not (isinstance(name, str) and isinstance(ttl, int | float) and isinstance(timeout, int | float | None)):
+            raise TypeError(f"The name must be str, and times numbers of seconds: {name=} {ttl=} {timeout=}")
         if not (0.05 <= ttl <= _WAIT_MAX and (timeout is None or timeout >= 0)):
             raise ValueError(f"ttl must be 0.05 to 86400 seconds, and timeout not negative: {ttl=} {timeout=}")
         end = math.inf if timeout is None else monotonic() + timeout
@@ -95,6 +103,9 @@ class Locks:
             elif cancellation:
                 self._keeper.start(cancellation)
             raise
+        finally:
+            if exchange.in_doubt:
+                self._ids.retire(request_id)
 
     def _await_grant(
         self, exchange: Exchange, name: str, ttl: float, wait: float, request: tuple[Word, ...]

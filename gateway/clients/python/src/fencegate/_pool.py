@@ -22,8 +22,8 @@ else:
 _IDLE_MAX = 32
 _FAILURES = (redis.RedisError, OSError, asyncio.TimeoutError)
 
-# The connections of another process or event loop. Closing them, even by garbage collection, could disturb their owner.
-_foreign: list[object] = []
+# The connections of the parent process. Closing them, even by garbage collection, could disturb its event loop.
+_inherited: list[object] = []
 
 
 class _Pool:
@@ -31,21 +31,23 @@ class _Pool:
         self.is_closed = False
         self._settings = settings
         self._idle: list[tuple[int, Any]] = []
-        self._owner: object = None
+        self._owner: tuple[int, object] = (0, None)
         self._moves = 0  # It selects the proxy.
 
-    def _take(self, owner: object) -> tuple[int, Any]:
+    def _take(self, loop: object = None) -> tuple[int, Any]:
         if self.is_closed:
             raise RuntimeError("The gate is closed")
-        self._adopt(owner)
+        self._adopt(loop)
         try:
             return self._idle.pop()
         except IndexError:
             return self._moves, None
 
-    def _adopt(self, owner: object) -> None:
-        if owner != self._owner:
-            _foreign.extend(self._idle)
+    def _adopt(self, loop: object) -> None:
+        """Drops the connections of another process or event loop."""
+        if (owner := (os.getpid(), loop)) != self._owner:
+            if owner[0] != self._owner[0]:
+                _inherited.extend(self._idle)
             self._idle, self._owner = [], owner
 
     def _keep(self, moves: int, connection: Any) -> bool:
@@ -108,7 +110,7 @@ class Pool(_Pool):
     def _call(self, request: Request | float) -> Any:
         if not isinstance(request, Request):
             return time.sleep(request)
-        moves, connection = self._take(os.getpid())
+        moves, connection = self._take()
         is_sent = is_reusable = False
         try:
             if connection is None or moves != self._moves:
@@ -137,7 +139,7 @@ class Pool(_Pool):
 
     def close(self) -> None:
         self.is_closed = True
-        self._adopt(os.getpid())
+        self._adopt(None)
         for connection in self._drain():
             connection.disconnect()
 
@@ -162,7 +164,7 @@ class AsyncPool(_Pool):
             operation.close()
 
     async def _call(self, request: Request) -> Any:
-        moves, connection = self._take((os.getpid(), asyncio.get_running_loop()))
+        moves, connection = self._take(asyncio.get_running_loop())
         is_sent = is_reusable = False
         try:
             if connection is not None and moves != self._moves:
@@ -189,7 +191,7 @@ class AsyncPool(_Pool):
 
     async def close(self) -> None:
         self.is_closed = True
-        self._adopt((os.getpid(), asyncio.get_running_loop()))
+        self._adopt(asyncio.get_running_loop())
         for connection in self._drain():
             await _disconnect(connection)
 

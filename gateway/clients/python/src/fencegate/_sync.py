@@ -1,12 +1,13 @@
 """The synchronous API."""
 
+import inspect
 import threading
 from collections.abc import Callable, Iterator
 
 from . import _reads
 from ._errors import InDoubt, LockLost
 from ._exchange import T
-from ._lease import Lease, LockView
+from ._lease import Lease, LockView, Payload
 from ._locks import Locks, ProcessLocks
 from ._pool import Pool
 from ._reads import Cursor, Holder, Record
@@ -22,7 +23,7 @@ class HeldLock(LockView):
         self._pool = pool
         self._writing = threading.Lock()
 
-    def write(self, payload: bytes | str, *more: bytes | str, if_next: int | None = None) -> int:
+    def write(self, payload: Payload, *more: Payload, if_next: int | None = None) -> int:
         """Appends all payloads exactly once, or none, and returns the first one's offset.
 
         Raises `OffsetMismatch` unless that offset is `if_next`, and `LockLost` once the lock is lost.
@@ -33,6 +34,7 @@ class HeldLock(LockView):
 
     def on_lost(self, callback: Callable[[LockLost], object]) -> None:
         """Calls back once, on a new thread, if the lock is lost before it is released."""
+        _refuse_coroutine(callback)
         self._lease.on_lost(lambda loss: threading.Thread(target=callback, args=(loss,), daemon=True).start())
 
     def release(self) -> None:
@@ -40,6 +42,7 @@ class HeldLock(LockView):
         self.__exit__(None)
 
     def __enter__(self) -> "HeldLock":
+        self._lease.check_open()
         return self
 
     def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
@@ -66,6 +69,7 @@ class Gate:
 
     def lead(self, name: str, job: Callable[[HeldLock], T], *, ttl: float | None = None) -> T:
         """Runs a job as the leader of an election, and returns its result. It starts again if it loses the lock."""
+        _refuse_coroutine(job)
         while True:
             with self.lock(name, ttl=ttl) as held:
                 held._lease.is_loss_seen = True
@@ -111,6 +115,11 @@ class Gate:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+
+def _refuse_coroutine(function: object) -> None:
+    if inspect.iscoroutinefunction(function):
+        raise TypeError("This gate would never await an async function. Use fencegate.asyncio.")
 
 
 def connect(url: str | None = None) -> Gate:

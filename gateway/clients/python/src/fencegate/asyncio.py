@@ -5,6 +5,7 @@ async with fencegate.asyncio.connect(url) as gate, gate.lock("orders") as held:
 """
 
 import asyncio
+import inspect
 import weakref
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
@@ -12,13 +13,15 @@ from contextlib import asynccontextmanager, suppress
 from . import _reads
 from ._errors import InDoubt, LockLost
 from ._exchange import T
-from ._lease import Lease, LockView
+from ._lease import Lease, LockView, Payload
 from ._locks import Locks, ProcessLocks
 from ._pool import AsyncPool
 from ._reads import Cursor, Holder, Record
 from ._url import parse
 
 __all__ = ["Gate", "HeldLock", "connect"]
+
+_callbacks: set["asyncio.Task[None]"] = set()  # The event loop holds its tasks only weakly.
 
 
 class HeldLock(LockView):
@@ -32,18 +35,26 @@ class HeldLock(LockView):
         # A task may be cancelled just as its acquire returns, and its result is then dropped.
         lease.is_owned = weakref.ref(self)
 
-    async def write(self, payload: bytes | str, *more: bytes | str, if_next: int | None = None) -> int:
+    async def write(self, payload: Payload, *more: Payload, if_next: int | None = None) -> int:
         """Like `fencegate.HeldLock.write`. Cancelling a write that was sent loses the lock, as it may be stored."""
         async with self._writing:
             return await self._pool.run(self._lease.append((payload, *more), if_next))
 
     def on_lost(self, callback: Callable[[LockLost], object]) -> None:
-        """Calls back once, on the running event loop, if the lock is lost before it is released."""
+        """Calls back once, on the running event loop, if the lock is lost before it is released. It may be async."""
         loop = asyncio.get_running_loop()
+
+        async def call(loss: LockLost) -> None:
+            if inspect.isawaitable(result := callback(loss)):
+                await result
+
+        def start(loss: LockLost) -> None:
+            _callbacks.add(task := loop.create_task(call(loss)))
+            task.add_done_callback(_callbacks.discard)
 
         def schedule(loss: LockLost) -> None:
             with suppress(RuntimeError):  # The loop is closed.
-                loop.call_soon_threadsafe(callback, loss)
+                loop.call_soon_threadsafe(start, loss)
 
         self._lease.on_lost(schedule)
 
@@ -52,6 +63,7 @@ class HeldLock(LockView):
         await self.__aexit__(None)
 
     async def __aenter__(self) -> "HeldLock":
+        self._lease.check_open()
         return self
 
     async def __aexit__(self, failure: type[BaseException] | None, *_: object) -> None:
