@@ -124,6 +124,18 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- Only for the checks of imports, cycles and the released API. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-jdbc</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-shedlock</artifactId>
         </dependency>
