@@ -13,7 +13,7 @@ import redis
 from client import KINDS, Client
 from servers import Servers, end, until
 
-WARM_UP_CYCLES = 15_000
+WARM_UP_CYCLES = 25_000
 ROUNDS = 15
 CYCLES = 500
 SCRIPTS = (

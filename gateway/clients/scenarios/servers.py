@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
 import redis
@@ -45,6 +46,8 @@ class Servers:
         self._fencegate = fencegate
         self._stack = stack
         self._starts = 0
+        # A killed process cannot remove its shared memory.
+        self._memory = stack.enter_context(TemporaryDirectory(prefix="fencegate-clients-", dir="/dev/shm"))
         users = directory / "users"
         self.command("credentials", str(users), "add", "alice", "--stdin", stdin=SECRET)
         (directory / "login").write_text(f"# A comment\r\nalice:{SECRET}\r\n")
@@ -72,8 +75,7 @@ class Servers:
     def _start(self, role: str, *settings: str) -> "tuple[subprocess.Popen[bytes], int]":
         self._starts += 1
         log = self.directory / f"{role}-{self._starts}.log"
-        # The memory directory goes with the rest, also after a kill.
-        settings += ("proxy.listen=127.0.0.1:0", "proxy.login.required=true", f"memory.directory={self.directory}")
+        settings += ("proxy.listen=127.0.0.1:0", "proxy.login.required=true", f"memory.directory={self._memory}")
         command = [self._fencegate, role, "--dir", str(self.directory / "data"), *(f"--set={s}" for s in settings)]
         environment = ENVIRONMENT | {"FENCEGATE_CACHE": str(self.directory / "cache")}
         with log.open("w") as output:
