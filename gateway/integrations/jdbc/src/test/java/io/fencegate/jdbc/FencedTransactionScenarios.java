@@ -195,6 +195,23 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
+    void serializableTransactionsOfDifferentNamesDoNotConflict() throws Exception {
+        final List<Future<Long>> runs = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            final String name = newCounter();
+            runs.add(threads.submit(() -> {
+                for (int round = 0; round < 15; round++) {
+                    FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, name + round), none -> {});
+                }
+                return increment(plain(SERIALIZABLE), acquire(oldGate, name));
+            }));
+        }
+        for (final Future<Long> run : runs) {
+            assertEquals(1, run.get());
+        }
+    }
+
+    @Test
     void namesThatDifferOnlyInCaseHaveTheirOwnFences() throws Exception {
         final HeldLock lower = acquire(oldGate, newCounter());
         FencedTransactions.run(

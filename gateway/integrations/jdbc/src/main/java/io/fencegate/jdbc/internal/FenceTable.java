@@ -5,12 +5,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 
 /** The statements on {@code fencegate_fences} and on the database's named locks, for one connection. */
 public abstract class FenceTable {
-    private static final String SERIALIZATION_FAILURE = "40001";
+    static final String SERIALIZATION_FAILURE = "40001";
+
     private static final int MARIADB_RECORD_CHANGED = 1020;
     private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02");
 
@@ -53,11 +53,18 @@ public abstract class FenceTable {
     /** Terminates the session that has a named lock, if one has. */
     abstract void terminateOwner(long key) throws SQLException;
 
-    /** Makes a commit fail, or lets it succeed again, if a commit would end the named locks. */
-    abstract void forbidCommit(String resource, boolean isForbidden) throws SQLException;
+    /**
+     * Locks a resource's row, which starts with token 0, and returns its token.
+     *
+     * @throws SQLException a serialization failure, if the transaction's snapshot lacks a fenced transaction
+     */
+    abstract long lockRow(String resource) throws SQLException;
 
-    /** Inserts a row with token 0, unless there is one. */
-    abstract void insertIfAbsent(String resource) throws SQLException;
+    /** Changes the locked row. If a commit would end the named locks, it fails until {@link #allowCommit}. */
+    abstract void update(String resource, long token, long nonce) throws SQLException;
+
+    /** Returns the row's nonce, and locks the row if the transaction has lost it. */
+    abstract long allowCommit(String resource) throws SQLException;
 
     /** Returns a resource's token, or 0. It creates a missing table, so it needs auto-commit. */
     public final long tokenOrCreate(final String resource) throws SQLException {
@@ -91,34 +98,8 @@ public abstract class FenceTable {
                 : failure;
     }
 
-    private long token(final String resource) throws SQLException {
+    final long token(final String resource) throws SQLException {
         return number("SELECT token FROM fencegate_fences WHERE resource = ?", resource);
-    }
-
-    /**
-     * Locks a resource's row, and returns its token.
-     *
-     * @throws SQLException a serialization failure, if the transaction's snapshot lacks a fenced transaction
-     */
-    final long lockRow(final String resource) throws SQLException {
-        insertIfAbsent(resource);
-        final long nonce = lockedNonce(resource);
-        // MariaDB locks the newest version of a row, whatever the snapshot has.
-        if (nonce != number("SELECT nonce FROM fencegate_fences WHERE resource = ?", resource)) {
-            throw new SQLTransactionRollbackException(
-                    "This transaction has begun to read before an earlier one under the lock committed: resource="
-                            + resource + ". Retry it, or acquire the lock before the transaction begins.",
-                    SERIALIZATION_FAILURE);
-        }
-        return token(resource);
-    }
-
-    final long lockedNonce(final String resource) throws SQLException {
-        return number("SELECT nonce FROM fencegate_fences WHERE resource = ? FOR UPDATE", resource);
-    }
-
-    final void update(final String resource, final long token, final long nonce) throws SQLException {
-        number("UPDATE fencegate_fences SET token = ?, nonce = ? WHERE resource = ?", token, nonce, resource);
     }
 
     /** Runs a statement, and returns the first value of its result, or 0. */

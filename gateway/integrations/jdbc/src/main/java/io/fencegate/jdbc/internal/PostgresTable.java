@@ -8,6 +8,10 @@ final class PostgresTable extends FenceTable {
     /** The tables of different schemas have different locks. */
     private static final String KEY = "(? # 'fencegate_fences'::regclass::oid::bigint)";
 
+    /** A query or an update would take predicate locks, and serializable transactions of other names would fail. */
+    private static final String UPSERT =
+            "INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT (resource) DO UPDATE SET ";
+
     PostgresTable(final Connection connection) {
         super(connection);
     }
@@ -41,15 +45,20 @@ final class PostgresTable extends FenceTable {
                 key);
     }
 
+    @Override
+    long lockRow(final String resource) throws SQLException {
+        return number(UPSERT + "pending = NULL RETURNING token", resource);
+    }
+
     /** No resource has a line break in its name, so the deferred foreign key is violated. */
     @Override
-    void forbidCommit(final String resource, final boolean isForbidden) throws SQLException {
-        final String pending = isForbidden ? "E'the work of a fenced transaction must not commit\\n'" : "NULL";
-        number("UPDATE fencegate_fences SET pending = " + pending + " WHERE resource = ?", resource);
+    void update(final String resource, final long token, final long nonce) throws SQLException {
+        final String pending = "the work of a fenced transaction must not commit\n";
+        number(UPSERT + "token = ?, nonce = ?, pending = ?", resource, token, nonce, pending);
     }
 
     @Override
-    void insertIfAbsent(final String resource) throws SQLException {
-        number("INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT DO NOTHING", resource);
+    long allowCommit(final String resource) throws SQLException {
+        return number(UPSERT + "pending = NULL RETURNING nonce", resource);
     }
 }

@@ -72,7 +72,6 @@ public final class TransactionFence {
             final long tokenStored = table.lockRow(name);
             refuseIfStale(held, tokenStored);
             table.update(name, token, nonce);
-            table.forbidCommit(name, true);
             return tokenStored < token;
         } catch (final SQLException failure) {
             throw table.explained(failure, null);
@@ -81,10 +80,9 @@ public final class TransactionFence {
 
     /** Allows the commit. Throws if the transaction has failed or was rolled back, which the work may have missed. */
     public void prepareCommit() throws SQLException {
-        if (table.lockedNonce(name) != nonce) {
+        if (table.allowCommit(name) != nonce) {
             throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
         }
-        table.forbidCommit(name, false);
     }
 
     /** Lets this thread enter the fence again, on the same connection. */
