@@ -126,4 +126,21 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <configuration>
+                        <!-- The plugin makes up a module for these sources, which reads only java.base. -->
+                        <additionalOptions>
+                            <additionalOption>--add-modules java.sql</additionalOption>
+                            <additionalOption>--add-reads io.fencegate.spring=java.sql</additionalOption>
+                        </additionalOptions>
+                    </configuration>
+                </plugin>
+            </plugins>
+        </pluginManagement>
+    </build>
 </project>
