@@ -293,7 +293,9 @@ def tls_and_logins(run: Run) -> None:
     run.stack.callback(proxy.terminate)
     identity = f"cert={certificate}&key={key}"
     login = f"alice:{quote(SECRET, safe='')}@"
-    run.client(f"fencegate+tls://{login}127.0.0.1:{port}?ca={certificate}&{identity}").call("lock", run.name)
+    # The first handshake and login of a new JVM are slow.
+    trusting = run.client(f"fencegate+tls://{login}127.0.0.1:{port}?ca={certificate}&{identity}&timeout=45s")
+    trusting.call("lock", run.name)
     client = run.client("")
     for url, error in {
         f"tls://{login}127.0.0.1:{port}?{identity}&timeout=1s": "Unreachable",
