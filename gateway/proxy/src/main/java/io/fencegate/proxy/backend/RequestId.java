@@ -4,6 +4,6 @@ package io.fencegate.proxy.backend;
  * Names one acquire at every proxy, so that a client can repeat or cancel it.
  *
  * @param id random text that only one client uses
- * @param serial tells apart the acquires of one name with this ID
+ * @param serial distinguishes the acquires of one name with this ID
  */
 public record RequestId(String id, long serial) {}

@@ -34,7 +34,7 @@ final class LeaseCommands {
         return new CommandCall<>(scope, CommandKind.RENEW, grant.resource(), command, decoder, result).start();
     }
 
-    /** A connection that releases a lease again has not lost the first reply, so it is told that the lease has ended. */
+    /** A connection that releases a lease again has not lost the first reply, so it gets {@code LEASE_LOST}. */
     static Call<Void> release(final Scope scope, final Grant grant, final Result<Void> result) {
         final Session session = scope.session;
         final LongFunction<LeaseCommand> command = grant.token() == scope.tokenReleased

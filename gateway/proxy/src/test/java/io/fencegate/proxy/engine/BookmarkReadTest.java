@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client that loops over reads misses nothing, or is told. */
+/** A client that loops over reads misses nothing, or gets an error. */
 @Tag("system")
 class BookmarkReadTest {
     private static EmbeddedFencegate servers;
