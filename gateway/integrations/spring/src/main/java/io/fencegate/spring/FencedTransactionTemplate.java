@@ -98,6 +98,10 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
     }
 
     private void join(final HeldLock held) {
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            throw new IllegalTransactionStateException(
+                    "A read-only transaction cannot be fenced, because the fence is a write. Remove readOnly.");
+        }
         final boolean isBound = TransactionSynchronizationManager.hasResource(dataSource);
         final Connection connection = DataSourceUtils.getConnection(dataSource);
         try {

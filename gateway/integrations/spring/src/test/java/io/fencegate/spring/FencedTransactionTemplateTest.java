@@ -66,7 +66,7 @@ class FencedTransactionTemplateTest {
             endsTheTransactionOfAPausedHolder();
             refusesAShedLockJobThatHasASuccessor();
             aRevokedHolderDoesNotEndItsSuccessorsTransaction();
-            refusesTheManagerOfAnotherDatabase(
+            refusesTransactionsThatItCannotFence(
                     source, new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
         }
     }
@@ -138,10 +138,13 @@ class FencedTransactionTemplateTest {
         assertEquals(7, count());
     }
 
-    private void refusesTheManagerOfAnotherDatabase(final DataSource source, final PlatformTransactionManager other) {
+    private void refusesTransactionsThatItCannotFence(final DataSource source, final PlatformTransactionManager other) {
         final FencedTransactionTemplate mismatched = new FencedTransactionTemplate(source, other);
         final HeldLock held = takeOver();
         assertThrows(IllegalTransactionStateException.class, () -> mismatched.run(held, this::increment));
+        outer.setReadOnly(true);
+        assertThrows(
+                IllegalTransactionStateException.class, () -> outer.execute(status -> fenced.call(held, this::count)));
         assertThrows(
                 IllegalTransactionStateException.class,
                 () -> new TransactionTemplate(other).executeWithoutResult(status -> {
