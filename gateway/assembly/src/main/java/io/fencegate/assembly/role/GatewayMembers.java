@@ -145,6 +145,9 @@ public final class GatewayMembers {
             members.add(member);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }
+        if (configuration.get(Settings.GATEWAY_WARM_UP) > 0) {
+            LeaderClasses.loadInBackground();
+        }
         if (members.size() == 1) {
             awaitReady(members.get(0), components);
         } else {
