@@ -89,7 +89,7 @@ class MinimumHoldUpgradeTest {
 
     @Test
     void aRevokeDuringTheWaitForTheMinimumLeavesTheProgramsExitCode() throws Exception {
-        try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "10s")) {
+        try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "30s")) {
             assertEquals("ran", lock.line(), lock.err());
             Await.slowlyUntil(() -> waitsForMinimum(lock), () -> "the wait for the minimum");
             assertEquals(0, call("revoke", "waiting").exitCode());
