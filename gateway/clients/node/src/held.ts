@@ -30,7 +30,9 @@ export class HeldLock {
   readonly #pool: Pool;
   readonly #timeoutMs: number;
   readonly #onReleased: (hasEnded: boolean) => void;
-  readonly #loss = new AbortController();
+  #loss: LockLostError | undefined;
+  /** It is created at its first use, because that is slow and most locks never need it. */
+  #aborter: AbortController | undefined;
   #timer: NodeJS.Timeout | undefined;
   #writes: Promise<unknown> = Promise.resolve();
   #release: Promise<void> | undefined;
@@ -70,7 +72,11 @@ export class HeldLock {
 
   /** It aborts with a `LockLostError` if the lock is lost before it is released. */
   get signal(): AbortSignal {
-    return this.#loss.signal;
+    this.#aborter ??= new AbortController();
+    if (this.#loss) {
+      this.#aborter.abort(this.#loss);
+    }
+    return this.#aborter.signal;
   }
 
   /** @internal */
@@ -78,7 +84,7 @@ export class HeldLock {
     if (now() >= this.#deadline) {
       this.lose("LEASE_LOST", `no renewal was confirmed in time (last failure: ${this.#renewalFailure})`);
     }
-    return this.#loss.signal.reason as LockLostError | undefined;
+    return this.#loss;
   }
 
   /**
@@ -87,7 +93,7 @@ export class HeldLock {
    */
   async write(payloads: Payload | readonly Payload[], options: { ifNext?: number } = {}): Promise<number> {
     checkOptions(options, "ifNext");
-    const copies = [payloads].flat().map(bytesOf);
+    const copies = (Array.isArray(payloads) ? payloads : [payloads]).map(bytesOf);
     if (this.#release) {
       throw this.loss ?? new Error(`The lock is released: resource=${this.name}`);
     }
@@ -112,7 +118,8 @@ export class HeldLock {
     if (this.#isRenewed) {
       this.#stopRenewing();
       const detail = `The lock is lost: resource=${this.name} token=${this.token} reason=${reason}`;
-      this.#loss.abort(new LockLostError(verdict, detail));
+      this.#loss = new LockLostError(verdict, detail);
+      this.#aborter?.abort(this.#loss);
     }
   }
 
@@ -169,7 +176,7 @@ export class HeldLock {
     }
     const { ttlMs } = this.#lease;
     // The exchange ends at the deadline, where the next call of this method finds the lock lost.
-    const exchange = new Exchange(this.#pool, this.#deadline, Math.min(this.#timeoutMs, ttlMs) / 3, this.#loss.signal);
+    const exchange = new Exchange(this.#pool, this.#deadline, Math.min(this.#timeoutMs, ttlMs) / 3, this.signal);
     try {
       await renew(this.#lease, exchange);
       this.#renewAt(this.#lease.sentAt + ttlMs / 3);

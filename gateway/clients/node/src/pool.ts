@@ -34,22 +34,25 @@ export class Pool {
       throw new Error("The gate is closed");
     }
     const connection = this.#take();
-    let giveUp!: () => void;
-    const givenUp = new Promise<never>((_, reject) => {
-      giveUp = () => {
-        reject(new Error("timeout"));
-      };
-    });
+    let fail: (failure: Error) => void;
+    const giveUp = (): void => {
+      fail(new Error("timeout"));
+    };
+    const unlessGivenUp = <T>(step: Promise<T>): Promise<T> =>
+      new Promise((resolve, reject) => {
+        fail = reject;
+        step.then(resolve, reject);
+      });
     // After a blocked event loop, a reply that has arrived is read before the immediate runs.
     const timer = setTimeout(() => setImmediate(giveUp), timeoutMs);
     signal?.addEventListener("abort", giveUp);
     let isReusable = false;
     try {
       if (!connection.isReady) {
-        await Promise.race([this.#connect(connection.redis), givenUp]);
+        await unlessGivenUp(this.#connect(connection.redis));
         connection.isReady = true;
       }
-      const reply = await Promise.race([connection.redis.callBuffer(...words), givenUp]);
+      const reply = await unlessGivenUp(connection.redis.callBuffer(...words));
       isReusable = true;
       return reply;
     } catch (failure) {
