@@ -10,7 +10,7 @@ import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLStateSQLExceptionTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
 
-/** Checks a fence before its Spring transaction commits, and frees it afterwards. */
+/** Checks a fence before its Spring transaction commits, keeps it raised after a rollback, and frees it. */
 final class JoinedFence implements TransactionSynchronization {
     private static final String TASK = "Fencing a transaction";
 
@@ -56,6 +56,12 @@ final class JoinedFence implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(final int status) {
-        fence.exit();
+        try {
+            if (status == STATUS_ROLLED_BACK && !isReplaced) {
+                fence.raiseAfterRollback();
+            }
+        } finally {
+            fence.exit();
+        }
     }
 }

@@ -62,6 +62,7 @@ class FencedTransactionTemplateTest {
             outer = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
 
             joinsAndRollsBackWithTheCurrentTransaction();
+            theFenceStaysRaisedAfterARollback();
             refusesASnapshotThatLacksAnEarlierHoldersCommit();
             endsTheTransactionOfAPausedHolder();
             refusesAShedLockJobThatHasASuccessor();
@@ -85,6 +86,18 @@ class FencedTransactionTemplateTest {
                     increment();
                     assertThrows(LockLostException.class, () -> fenced.run(old, this::increment));
                 }));
+        assertEquals(2, count());
+    }
+
+    private void theFenceStaysRaisedAfterARollback() {
+        final HeldLock old = takeOver();
+        final HeldLock held = takeOver();
+        outer.executeWithoutResult(status -> {
+            fenced.run(held, this::increment);
+            fenced.run(held, this::increment);
+            status.setRollbackOnly();
+        });
+        assertThrows(LockLostException.class, () -> fenced.run(old, this::increment));
         assertEquals(2, count());
     }
 

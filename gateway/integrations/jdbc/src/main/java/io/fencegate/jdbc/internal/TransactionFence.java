@@ -33,6 +33,7 @@ public final class TransactionFence {
     private final String name;
     private final long token;
     private final Entrant entrant;
+    private boolean hasEntered;
 
     private record Entrant(Thread thread, String database, String name, long token) {}
 
@@ -72,6 +73,7 @@ public final class TransactionFence {
             final long tokenStored = table.lockRow(name);
             refuseIfStale(held, tokenStored);
             table.update(name, token, nonce);
+            hasEntered = true;
             return tokenStored < token;
         } catch (final SQLException failure) {
             throw table.explained(failure, null);
@@ -82,6 +84,30 @@ public final class TransactionFence {
     public void prepareCommit() throws SQLException {
         if (table.allowCommit(name) != nonce) {
             throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
+        }
+    }
+
+    /**
+     * Commits the fence by itself, if a rollback has undone its raising. If that fails, the holder's next
+     * transaction raises it.
+     */
+    public void raiseAfterRollback() {
+        if (!hasEntered) {
+            return;
+        }
+        allowReentry();
+        try {
+            try {
+                if (table.token(name) < token) {
+                    enter();
+                    prepareCommit();
+                    table.connection.commit();
+                }
+            } finally {
+                table.connection.rollback();
+            }
+        } catch (final SQLException | LockLostException ignored) {
+            // The caller is already handling the failure of its transaction.
         }
     }
 
