@@ -51,6 +51,7 @@ export class Pool {
       if (!connection.isReady) {
         await unlessGivenUp(this.#connect(connection.redis));
         connection.isReady = true;
+        signal?.throwIfAborted();
       }
       const reply = await unlessGivenUp(connection.redis.callBuffer(...words));
       isReusable = true;
