@@ -5,10 +5,13 @@ import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.fencegate.transport.driver.ControlPollTimer;
+import io.fencegate.transport.driver.StatusReader;
 import io.fencegate.transport.net.HostAddresses;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -21,6 +24,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 final class RequestEndpoint extends SendChannelEndpoint {
     private final ControlPollTimer timer = new ControlPollTimer();
+    private final StatusReader reader = new StatusReader(this, super::receive);
     private final HostAddresses addresses;
     private final String endpoint;
 
@@ -49,6 +53,17 @@ final class RequestEndpoint extends SendChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        return timer.isDue(System.nanoTime()) ? timer.onRead(super.receive(buffer)) : null;
+        return timer.isDue(System.nanoTime()) ? timer.onRead(reader.receive(buffer)) : null;
+    }
+
+    @Override
+    public void onStatusMessage(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final DriverConductorProxy conductor) {
+        reader.onConductor(conductor);
+        super.onStatusMessage(message, buffer, length, source, conductor);
     }
 }

@@ -12,7 +12,9 @@ import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.transport.driver.BatchReader;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,6 +37,9 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
 
     private final IngressValidator ingress = new IngressValidator();
     private final TermLengths termLengths = new TermLengths();
+    private final DataHeaderFlyweight heartbeat = new DataHeaderFlyweight();
+    private final BatchReader reader = new BatchReader(
+            super::receive, HeaderFlyweight.HDR_TYPE_DATA, DataHeaderFlyweight.HEADER_LENGTH, this::onHeartbeat);
     private final AtomicCounter dropped;
     private MessageFilter filter;
 
@@ -70,6 +75,16 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
                 return endpoint;
             });
         }
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        return reader.receive(buffer);
+    }
+
+    private void onHeartbeat(final UnsafeBuffer datagram, final InetSocketAddress source) {
+        heartbeat.wrap(datagram);
+        onDataPacket(heartbeat, datagram, DataHeaderFlyweight.HEADER_LENGTH, source, 0);
     }
 
     @Override
