@@ -73,13 +73,10 @@ public final class DriverLogs implements LogFactory {
         return logs;
     }
 
-    /** Creates the directories of the logs, and shares the driver's files. */
+    /** Creates the directory of the logs, and shares the driver's files. */
     public synchronized void onLaunched() {
         open();
-        group.ifPresent(shared -> {
-            overflow.map(Overflow::directory).ifPresent(shared::shareDirectory);
-            shared.shareDirectory(Path.of(context.aeronDirectoryName()));
-        });
+        group.ifPresent(shared -> shared.shareDirectory(Path.of(context.aeronDirectoryName())));
     }
 
     @Override
@@ -101,7 +98,20 @@ public final class DriverLogs implements LogFactory {
         open();
         final long needed =
                 mappedBytes.get() + LogBufferDescriptor.computeLogLength(termLength, context.filePageSize());
-        return overflow.isPresent() && needed > overflow.get().mappedBytesMax() ? onDisk : inMemory;
+        return overflow.isPresent() && needed > overflow.get().mappedBytesMax() ? onDisk() : inMemory;
+    }
+
+    /** Most drivers never need the directory, and a proxy may have no writable one. */
+    private LogFactory onDisk() {
+        if (onDisk == null) {
+            final Path directory = overflow.orElseThrow().directory();
+            final UnsafeBuffer unreported = new UnsafeBuffer(ByteBuffer.allocateDirect(CountersReader.COUNTER_LENGTH));
+            final LogFactory created = factory(directory.toString(), new AtomicCounter(unreported, 0));
+            overflow.get().onCreated().accept(directory);
+            group.ifPresent(shared -> shared.shareDirectory(directory));
+            onDisk = created;
+        }
+        return onDisk;
     }
 
     /** Runs at first use, since the driver's counters do not exist before its launch. */
@@ -110,12 +120,7 @@ public final class DriverLogs implements LogFactory {
             return;
         }
         mappedBytes = context.systemCounters().get(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED);
-        overflow.map(Overflow::directory).ifPresent(directory -> {
-            IoUtil.delete(directory.toFile(), true);
-            final UnsafeBuffer unreported = new UnsafeBuffer(ByteBuffer.allocateDirect(CountersReader.COUNTER_LENGTH));
-            onDisk = factory(directory.toString(), new AtomicCounter(unreported, 0));
-            overflow.get().onCreated().accept(directory);
-        });
+        overflow.ifPresent(location -> IoUtil.delete(location.directory().toFile(), true));
         inMemory = factory(context.aeronDirectoryName(), mappedBytes);
     }
 
