@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.fetch.FetchLinks;
@@ -29,6 +30,7 @@ import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.log.Bookmark;
 import io.fencegate.client.log.LogState;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.lease.HeldLease;
@@ -75,12 +77,17 @@ public final class FencegateClient implements AutoCloseable {
     private final ClientThread thread = new ClientThread();
     private final ClientConfig config;
     private final AeronLink link;
+
+    /** Null unless the client connects through a proxy, and so never uses {@link #link}. */
+    private final RelayLink relay;
+
     private final LeaseCalls leases;
     private final GatewayLinks gateways;
     private final FetchLinks fetches;
     private boolean isClosed;
 
-    private FencegateClient(final ClientConfig shared) {
+    private FencegateClient(final ClientConfig shared, final RelayLink relay) {
+        this.relay = relay;
         final boolean isSoleHolder = shared.clientIdPolicy() != ClientIdPolicy.EXPLICIT;
         this.config = shared.withClientId(shared.clientIdPolicy().next(shared.clientId()));
         this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
@@ -94,14 +101,19 @@ public final class FencegateClient implements AutoCloseable {
                         isSoleHolder);
         this.gateways = config.gatewayChannel() == null
                 ? null
-                : new GatewayLinks(config, link, thread, others -> timer(() -> others.getAsInt() + pollLeases()));
+                : new GatewayLinks(
+                        config, relay, link, thread, others -> timer(() -> others.getAsInt() + pollLeases()));
         this.fetches = gateways == null
                 ? null
                 : new FetchLinks(
-                        new GatewayLink.Settings(
-                                config.gatewayChannel(), config.login(), clientId(), config.label(), config.times()),
+                        gateways.all().stream().map(GatewayLink::address).toList(),
+                        gateways.all().get(0).settings(),
                         link,
                         thread);
+        if (relay != null) {
+            leases.link().useRelay(relay);
+            relay.watch(() -> leases.link().isMissed() || gateways.isAnyMissed() || fetches.isAnyMissed());
+        }
     }
 
     /**
@@ -133,7 +145,22 @@ public final class FencegateClient implements AutoCloseable {
      */
     public static FencegateClient connectLazily(final ClientConfig config) {
         JvmFlags.check();
-        return new FencegateClient(Objects.requireNonNull(config, "config"));
+        return new FencegateClient(Objects.requireNonNull(config, "config"), null);
+    }
+
+    /**
+     * Internal: creates a client that reaches all servers through a proxy.
+     *
+     * @param config the settings, whose addresses and media driver are not used
+     * @param relay a link that has connected, which the client closes
+     * @return the client
+     */
+    public static FencegateClient through(final ClientConfig config, final RelayLink relay) {
+        final String proxies = relay.addresses().toString();
+        return new FencegateClient(
+                config.withSequencer(proxies, ClientConfig.EGRESS_CHANNEL_DEFAULT)
+                        .withGateway(proxies),
+                relay);
     }
 
     private CallTimer timer(final IntSupplier otherWork) {
@@ -308,6 +335,11 @@ public final class FencegateClient implements AutoCloseable {
     /** {@return why the sequencer refuses the login while watches and keepers retry, or null} */
     public LoginRefusedException loginRefusal() {
         return leases().refusal();
+    }
+
+    /** {@return why a client that uses proxies is connected to none, or null} Internal. */
+    public FencegateException proxyFailure() {
+        return relay == null || relay.problem() == null ? null : relay.failure();
     }
 
     /** {@return the operator calls for the sequencer's access rules} */
@@ -508,7 +540,7 @@ public final class FencegateClient implements AutoCloseable {
 
     private LogCalls logCalls() {
         fetchLinks();
-        return new LogCalls(this, thread, betweenPolls(() -> link.poll() + pollGateway() + pollLeases()), config);
+        return new LogCalls(this, thread, betweenPolls(() -> pollTransport() + pollGateway() + pollLeases()), config);
     }
 
     /**
@@ -521,10 +553,14 @@ public final class FencegateClient implements AutoCloseable {
         thread.enterAlone();
         try {
             // Leases come last, because they call the application's listeners, which may throw.
-            return isClosed ? 0 : link.poll() + pollGateway() + pollLeases();
+            return isClosed ? 0 : pollTransport() + pollGateway() + pollLeases();
         } finally {
             thread.exit(true);
         }
+    }
+
+    private int pollTransport() {
+        return relay == null ? link.poll() : relay.poll();
     }
 
     private int pollLeases() {
@@ -649,7 +685,7 @@ public final class FencegateClient implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
-            CloseHelper.quietCloseAll(fetches, gateways, leases, link);
+            CloseHelper.quietCloseAll(fetches, gateways, leases, link, relay);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -5,8 +5,10 @@ import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.core.grant.Partition;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,19 +29,28 @@ final class GatewayLinks implements AutoCloseable {
     private final GatewayLink[] links;
     private long othersPolledNs = System.nanoTime();
 
-    /** {@code timers} creates the timer of a link's blocking calls, given what else those should poll. */
+    /**
+     * {@code relay} is null for Aeron. {@code timers} creates the timer of a link's blocking calls, given what else those
+     * should poll.
+     */
     GatewayLinks(
             final ClientConfig config,
+            final RelayLink relay,
             final AeronLink aeron,
             final ClientThread thread,
             final Function<IntSupplier, CallTimer> timers) {
-        final List<String> channels = GatewayPlace.partitions(config.gatewayChannel());
+        final List<String> channels = relay == null
+                ? GatewayPlace.partitions(config.gatewayChannel())
+                : Collections.nCopies(relay.memberCounts().size(), config.gatewayChannel());
         links = new GatewayLink[channels.size()];
         for (int index = 0; index < links.length; index++) {
             final int own = index;
             final GatewayLink.Settings settings = new GatewayLink.Settings(
                     channels.get(index), config.login(), config.clientId(), config.label(), config.times());
-            links[index] = new GatewayLink(settings, aeron, thread, timers.apply(() -> pollOthers(own)));
+            final GatewayPlace address = relay == null
+                    ? GatewayPlace.of(settings.channel(), config.login())
+                    : GatewayPlace.through(relay, index, config.login());
+            links[index] = new GatewayLink(settings, address, aeron, thread, timers.apply(() -> pollOthers(own)));
         }
     }
 
@@ -81,6 +92,15 @@ final class GatewayLinks implements AutoCloseable {
             hasAll &= link.checkSession();
         }
         return hasAll;
+    }
+
+    boolean isAnyMissed() {
+        for (final GatewayLink link : links) {
+            if (link.isMissed()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean hasBacklog() {

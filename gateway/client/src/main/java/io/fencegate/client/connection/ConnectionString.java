@@ -3,7 +3,9 @@ package io.fencegate.client.connection;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.Parameters;
+import io.fencegate.client.connection.address.ProxyUrl;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.core.access.HolderIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * A parsed connection string. Immutable; neither {@link #toString()} nor an error shows the secret.
@@ -20,11 +23,14 @@ import java.util.StringJoiner;
  * <pre>{@code
  * fencegate://[name:secret@]host[:port][,host[:port]...][?parameter=value&...]
  * fencegate://[name:secret@]?gateway=host[&parameter=value&...]
+ * fencegate+tls://[name:secret@]proxy[:port][,proxy[:port]...][?parameter=value&...]
  * fencegate:local[?parameter=value&...]
  * }</pre>
  *
- * <p>The hosts are the sequencer's nodes, in node order; their default port is 13110. The second form has no
- * sequencer, for tokens from another lock service. The third finds a {@code fencegate up} on this machine. Each accessor names the parameter that it returns.
+ * <p>The hosts are the sequencer's nodes, in node order; their default port is 13110. The second form has no sequencer,
+ * for tokens from another lock service. The third connects through proxies, whose default port is 7379; {@code
+ * fencegate+tcp://} does so without TLS. The last finds a {@code fencegate up} on this machine. Each accessor names the
+ * parameter that it returns.
  */
 public final class ConnectionString {
     /** The environment variable that holds the default connection string. */
@@ -42,6 +48,7 @@ public final class ConnectionString {
     private final String redacted;
     private final boolean isLocal;
     private final String sequencer;
+    private final ProxyAddresses proxies;
     private final Login login;
     private final boolean isGatewayDiscovered;
     private final Optional<String> gateway;
@@ -58,14 +65,17 @@ public final class ConnectionString {
     private ConnectionString(final String text) {
         final String[] parts = text.split("\\?", 2);
         isLocal = parts[0].equals(LOCAL);
-        require(isLocal || text.startsWith(SCHEME), "it must start with " + SCHEME + " or " + LOCAL);
+        final String scheme = isLocal ? LOCAL : schemeOf(text);
         final Parameters parameters = new Parameters(parts.length == 1 ? "" : parts[1]);
         final int at = parts[0].lastIndexOf('@');
-        login = at < 0 ? null : parseLogin(text.substring(SCHEME.length(), at));
-        final String hosts = isLocal ? "" : parts[0].substring(Math.max(SCHEME.length(), at + 1));
-        sequencer = isLocal || hosts.isEmpty() && parameters.get("gateway").isPresent() ? null : parseNodes(hosts);
-        redacted = at < 0 ? text : SCHEME + login.principal().name() + ":***" + text.substring(at);
-
+        login = at < 0 ? null : parseLogin(text.substring(scheme.length(), at));
+        final String hosts = parts[0].substring(Math.max(scheme.length(), at + 1));
+        proxies = ProxyUrl.parse(scheme, hosts, parameters);
+        sequencer = !scheme.equals(SCHEME)
+                        || hosts.isEmpty() && parameters.get("gateway").isPresent()
+                ? null
+                : parseNodes(hosts);
+        redacted = at < 0 ? text : scheme + login.principal().name() + ":***" + text.substring(at);
         isGatewayDiscovered = parameters.get("gateway").equals(Optional.of("auto"));
         require(!isGatewayDiscovered || sequencer != null, "gateway=auto needs the sequencer's hosts");
         gateway =
@@ -124,6 +134,14 @@ public final class ConnectionString {
         }
     }
 
+    private static String schemeOf(final String text) {
+        return Stream.of(SCHEME, ProxyUrl.TLS_SCHEME, ProxyUrl.TCP_SCHEME)
+                .filter(text::startsWith)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("it must start with " + SCHEME + ", "
+                        + ProxyUrl.TLS_SCHEME + ", " + ProxyUrl.TCP_SCHEME + " or " + LOCAL));
+    }
+
     private static Login parseLogin(final String text) {
         final String[] parts = text.split(":", 2);
         require(parts.length == 2, "a login must be name:secret@");
@@ -149,7 +167,7 @@ public final class ConnectionString {
         }
     }
 
-    /** {@return the nodes as {@code 0=host:port,1=host:port}, or empty for {@value #LOCAL}} */
+    /** {@return the nodes as {@code 0=host:port,1=host:port}, or empty for {@value #LOCAL} and proxies} */
     public Optional<String> sequencerEndpoints() {
         return Optional.ofNullable(sequencer);
     }
@@ -160,6 +178,11 @@ public final class ConnectionString {
      */
     public Optional<String> gatewayChannel() {
         return gateway;
+    }
+
+    /** {@return the proxies with {@code ca}, {@code cert} and {@code key}, or empty for another scheme} Internal. */
+    public Optional<ProxyAddresses> proxies() {
+        return Optional.ofNullable(proxies);
     }
 
     /** {@return whether {@code gateway=auto} asks the sequencer's hosts for the gateways and partitions} */

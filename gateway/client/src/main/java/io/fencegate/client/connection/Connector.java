@@ -19,6 +19,7 @@ import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.link.Libraries;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
+import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.transport.driver.ErrorTexts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,9 +70,7 @@ final class Connector implements ClientSource {
         this.url = url;
         this.timeoutNs = timeout.toNanos();
         this.directory = url.directory().orElseGet(() -> LocalEndpoints.defaultDirectory(System.getenv()));
-        final Login given =
-                url.credentialsFile().map(Connector::readLogin).or(url::login).orElse(Login.NONE);
-        this.login = url.isSignatureRequired() ? given.requiringServerSignature() : given;
+        this.login = loginOf(url);
     }
 
     /** Retries until the timeout while the local server is not up, or a host does not resolve. */
@@ -130,7 +129,10 @@ final class Connector implements ClientSource {
                 if (System.nanoTime() - startNs > limitNs || hasFailed() || hasMoved()) {
                     throw new NotReachableException(
                             "The sequencer did not respond in time: unreachable=sequencer endpoints="
-                                    + sequencerOf(local) + ". Check that its nodes are running.",
+                                    + sequencerOf(local) + ". Check that its nodes are running"
+                                    + (url.isLocal()
+                                            ? "."
+                                            : ", and can reach this client. " + SequencerLink.NAT_ADVICE),
                             client.loginRefusal());
                 }
             }
@@ -255,16 +257,13 @@ final class Connector implements ClientSource {
         gateway = url.gatewayChannel()
                 .or(() -> found.map(LocalEndpoints::gateway))
                 .orElse(url.isGatewayDiscovered() ? gateway : null);
-        ClientConfig config = ClientConfig.of(aeronDirectory)
-                .withClientId(clientId)
+        final ClientConfig config = configOf(url, aeronDirectory, clientId, timeoutNs)
                 .withGateway(gateway)
-                .withLogin(login)
-                .withTimeouts(timeoutNs, Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS), timeoutNs / 2);
-        if (needsSequencer) {
-            config = config.withSequencer(
-                    sequencer, url.replyChannel().orElseGet(() -> HostLookup.replyChannel(sequencer)));
-        }
-        return url.label().map(config::withLabel).orElse(config);
+                .withLogin(login);
+        return needsSequencer
+                ? config.withSequencer(
+                        sequencer, url.replyChannel().orElseGet(() -> HostLookup.replyChannel(sequencer)))
+                : config;
     }
 
     private String embeddedDriver() {
@@ -305,6 +304,21 @@ final class Connector implements ClientSource {
                     "Cannot resolve " + String.join(", ", unknown) + ". Check the hosts in the connection string.",
                     cause);
         }
+    }
+
+    static Login loginOf(final ConnectionString url) {
+        final Login given =
+                url.credentialsFile().map(Connector::readLogin).or(url::login).orElse(Login.NONE);
+        return url.isSignatureRequired() ? given.requiringServerSignature() : given;
+    }
+
+    /** Returns the settings that do not depend on the transport. */
+    static ClientConfig configOf(
+            final ConnectionString url, final String aeronDirectory, final long clientId, final long timeoutNs) {
+        final ClientConfig config = ClientConfig.of(aeronDirectory)
+                .withClientId(clientId)
+                .withTimeouts(timeoutNs, Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS), timeoutNs / 2);
+        return url.label().map(config::withLabel).orElse(config);
     }
 
     private static Login readLogin(final Path file) {

@@ -64,7 +64,11 @@ public final class FencegateConnection implements AutoCloseable {
         this.hasSequencer = service == null;
         final Duration timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
         this.url = url;
-        this.loop = new ClientLoop(new Connector(url, timeout, hasSequencer), timeout);
+        this.loop = new ClientLoop(
+                url.proxies().isPresent()
+                        ? new ProxyConnector(url, timeout, hasSequencer)
+                        : new Connector(url, timeout, hasSequencer),
+                timeout);
         this.locks = new LockTable(loop, service);
         this.reads = new SharedReads(loop);
         this.queries = new Queries(loop, reads);

@@ -1,15 +1,12 @@
 package io.fencegate.client.fetch;
 
-import io.aeron.Aeron;
-import io.aeron.Image;
 import io.aeron.logbuffer.Header;
-import io.fencegate.client.gateway.GatewayConnection;
-import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.gateway.RequestStream;
+import io.fencegate.client.gateway.SessionChannel;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.session.reader.FetchCursor;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wire.FetchEncoder;
 import io.fencegate.codecs.wire.ListResourcesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -31,22 +28,19 @@ final class FetchConnection implements AutoCloseable {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FetchEncoder fetch = new FetchEncoder();
     private final ListResourcesEncoder list = new ListResourcesEncoder();
-    private final GatewayConnection streams;
+    private final SessionChannel streams;
     private final FetchAdapter adapter;
     private final ResponseSignal signal;
+    private RequestStream requests;
     private boolean hasFollowed;
-    private boolean isAttached;
     private int bodyLength;
     private String lossReason;
 
     FetchConnection(
-            final Aeron aeron,
-            final GatewayPlace gateway,
-            final FetchAdapter.Listener listener,
-            final ResponseSignal signal) {
+            final SessionChannel.Factory channels, final FetchAdapter.Listener listener, final ResponseSignal signal) {
         this.signal = signal;
         adapter = new FetchAdapter(listener);
-        streams = GatewayConnection.ofReplay(aeron, gateway, this::onMessage, this::lose);
+        streams = channels.open(this::onMessage, this::lose);
     }
 
     /** A response that could not be handled, as on a full heap, is fetched again on a new connection. */
@@ -67,7 +61,10 @@ final class FetchConnection implements AutoCloseable {
 
     /** Receives responses, and returns the number of fragments. */
     int poll() {
-        if (isLost() || !streams.isAdded()) {
+        if (requests == null && !isLost()) {
+            requests = streams.takeRequests();
+        }
+        if (requests == null || isLost()) {
             return 0;
         }
         final int fragments = streams.poll(FRAGMENT_LIMIT);
@@ -78,13 +75,13 @@ final class FetchConnection implements AutoCloseable {
     }
 
     boolean canSend() {
-        return !isLost() && streams.requests() != null && streams.canSend();
+        return !isLost() && requests != null && streams.canSend();
     }
 
     void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
         if (!hasFollowed && cursor.waitMs() > 0) {
             hasFollowed = true;
-            isAttached = tryAttachSignal();
+            streams.attach(signal);
         }
         bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
                 .correlationId(correlationId)
@@ -119,27 +116,17 @@ final class FetchConnection implements AutoCloseable {
     /** Offers the request that was encoded last, and returns whether it was sent. */
     boolean offer() {
         SchemaHistory.WIRE.stamp(request);
-        return streams.isSent(streams.requests().offer(request, 0, WireLimits.HEADER_LENGTH + bodyLength));
+        return streams.isSent(requests.offer(request, WireLimits.HEADER_LENGTH + bodyLength));
     }
 
-    /** See {@link GatewayConnection#logsIn}. */
+    /** See {@link SessionChannel#logsIn}. */
     boolean logsIn(final Verdict refusal) {
         return streams.logsIn(refusal);
     }
 
-    private boolean tryAttachSignal() {
-        final String directory = streams.aeronDirectory();
-        if (streams.isIpc()) {
-            return signal.tryAttachIpc(
-                    DoorbellAddress.ofReader(directory, streams.requests().sessionId()));
-        }
-        final Image responses = streams.responseImage();
-        return responses != null && signal.tryAttachUdp(streams, directory, responses.sessionId());
-    }
-
-    /** Returns whether a response ends a sleep on the signal. A gateway may not get to the doorbell. */
+    /** Returns whether a response ends a sleep on the signal. */
     boolean isSignalled() {
-        return isAttached && (!streams.isIpc() || signal.hasRinger());
+        return streams.isSignalled();
     }
 
     /** The first reason is kept. */
@@ -159,11 +146,6 @@ final class FetchConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        try (streams) {
-            if (isAttached) {
-                isAttached = false;
-                signal.detach(streams);
-            }
-        }
+        streams.close();
     }
 }

@@ -6,9 +6,11 @@ import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.gateway.LeaderFinder;
+import io.fencegate.client.gateway.SessionChannel;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.PatientClock;
@@ -73,7 +75,7 @@ public final class FetchLink implements AutoCloseable {
     private boolean isEstablished;
 
     FetchLink(
-            final String channel,
+            final GatewayPlace gateway,
             final GatewayLink.Settings settings,
             final Supplier<Aeron> driver,
             final ClientThread thread,
@@ -82,7 +84,7 @@ public final class FetchLink implements AutoCloseable {
         this.driver = driver;
         this.thread = thread;
         this.signal = signal;
-        gateway = GatewayPlace.of(channel, settings.login());
+        this.gateway = gateway;
         backoff = times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         timeout = times.newRetryTimer();
         finder = gateway.members().isEmpty() ? null : new LeaderFinder(driver, gateway, settings.clientId(), "", times);
@@ -227,11 +229,11 @@ public final class FetchLink implements AutoCloseable {
 
     private int connect(final GatewayPlace member) {
         try {
-            final Aeron aeron = driver.get();
-            if (aeron == null) {
+            final SessionChannel.Factory channels = SessionChannel.to(member, StreamKind.READS, driver);
+            if (channels == null) {
                 return 0;
             }
-            connection = new FetchConnection(aeron, member, listener, signal);
+            connection = new FetchConnection(channels, listener, signal);
             silence.reset();
             isTimeoutStale = true;
         } catch (final AeronException | IllegalStateException driverLost) {

@@ -6,6 +6,7 @@ import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.core.grant.Partition;
+import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -17,9 +18,24 @@ public final class FetchLinks implements AutoCloseable {
 
     /** The channel in the settings lists the gateways of all partitions. */
     public FetchLinks(final GatewayLink.Settings settings, final Supplier<Aeron> driver, final ClientThread thread) {
+        this(
+                GatewayPlace.partitions(settings.channel()).stream()
+                        .map(channel -> GatewayPlace.of(channel, settings.login()))
+                        .toList(),
+                settings,
+                driver,
+                thread);
+    }
+
+    /** Creates the links to the gateways of all partitions. The channel in the settings is not used. */
+    public FetchLinks(
+            final List<GatewayPlace> gateways,
+            final GatewayLink.Settings settings,
+            final Supplier<Aeron> driver,
+            final ClientThread thread) {
         this.thread = thread;
-        links = GatewayPlace.partitions(settings.channel()).stream()
-                .map(channel -> new FetchLink(channel, settings, driver, thread, signal))
+        links = gateways.stream()
+                .map(gateway -> new FetchLink(gateway, settings, driver, thread, signal))
                 .toArray(FetchLink[]::new);
     }
 

@@ -9,7 +9,9 @@ import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.client.link.ConductorIdleStrategy;
+import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.function.Consumer;
@@ -36,6 +38,8 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
     private long requestsId = Aeron.NULL_VALUE;
     private Subscription responses;
     private ExclusivePublication requests;
+    private RequestStream published;
+    private ResponseSignal signal;
     private boolean hadImage;
     private boolean isWatched;
     private boolean isClosed;
@@ -112,7 +116,10 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
 
     @Override
     public RequestStream takeRequests() {
-        return isAdded() ? new RequestStream.Published(requests) : null;
+        if (published == null && isAdded()) {
+            published = new RequestStream.Published(requests);
+        }
+        return published;
     }
 
     @Override
@@ -121,8 +128,9 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
     }
 
     /** Receives up to {@code limit} fragments, and returns their number. Requires {@link #isAdded()}. */
+    @Override
     public int poll(final int limit) {
-        if (login.flush(requests) && !gateway.isIpc()) {
+        if (login.isInProgress() && login.flush(takeRequests()) && !gateway.isIpc()) {
             driver.onPublished();
         }
         if (!gateway.isIpc()) {
@@ -199,12 +207,27 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
     }
 
     @Override
+    public void attach(final ResponseSignal waiting) {
+        final Image image = responseImage();
+        final boolean isAttached = isIpc()
+                ? waiting.tryAttachIpc(DoorbellAddress.ofReader(aeronDirectory(), requests.sessionId()))
+                : image != null && waiting.tryAttachUdp(this, aeronDirectory(), image.sessionId());
+        signal = isAttached ? waiting : null;
+    }
+
+    /** A gateway may not get to the doorbell. */
+    @Override
+    public boolean isSignalled() {
+        return signal != null && (!isIpc() || signal.hasRinger());
+    }
+
+    @Override
     public void close() {
         if (isClosed) {
             return;
         }
         isClosed = true;
-        CloseHelper.quietCloseAll(driver, ipc, requests, responses);
+        CloseHelper.quietCloseAll(signal == null ? null : () -> signal.detach(this), driver, ipc, requests, responses);
         if (!aeron.isClosed()) {
             CloseHelper.quietClose(this::cancelPendingAdds);
         }

@@ -10,6 +10,7 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
@@ -88,9 +89,19 @@ public final class GatewayLink implements AutoCloseable {
     /** Creates a link that connects on first use. {@code timer} times the blocking calls to this gateway. */
     public GatewayLink(
             final Settings settings, final AeronLink link, final ClientThread thread, final CallTimer timer) {
+        this(settings, GatewayPlace.of(settings.channel(), settings.login()), link, thread, timer);
+    }
+
+    /** Creates a link to an address. The channel in the settings then only appears in messages. */
+    public GatewayLink(
+            final Settings settings,
+            final GatewayPlace address,
+            final AeronLink link,
+            final ClientThread thread,
+            final CallTimer timer) {
         this.thread = thread;
         this.settings = settings;
-        this.address = GatewayPlace.of(settings.channel(), settings.login());
+        this.address = address;
         this.link = link;
         this.timer = timer;
         this.backoff = settings.times().newBackoff(JITTER);
@@ -329,17 +340,22 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns false from when a session is needed until there is one, and keeps connecting for that long. */
     public boolean checkSession() {
-        isSessionMissed = session() == null && refusal() == null && isNeeded();
+        isSessionMissed = isMissed();
         return !isSessionMissed;
+    }
+
+    /** Returns whether a session is needed, and the gateway has neither started nor refused one. */
+    public boolean isMissed() {
+        return session() == null && refusal() == null && isNeeded();
     }
 
     private int connect(final long nowNs) {
         try {
-            final Aeron aeron = link.get();
-            if (aeron == null) {
+            final SessionChannel.Factory channels = SessionChannel.to(address, StreamKind.WRITES, link);
+            if (channels == null) {
                 return 0;
             }
-            session = new GatewaySession(aeron, address, settings.clientId(), sessionCount + 1, settings.label());
+            session = new GatewaySession(channels, false, settings.clientId(), sessionCount + 1, settings.label());
             sessionCount++;
             // Another gateway may be at that address by now, or the credentials may have changed.
             helloRefusal = isFinal(helloRefusal) ? null : helloRefusal;
@@ -410,12 +426,11 @@ public final class GatewayLink implements AutoCloseable {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
         if (finder != null) {
-            return NotReachableException.ofGateway(
-                    "unreachable=gateway " + details + noLeaderReport(), link.lastError());
+            return NotReachableException.ofGateway("unreachable=gateway " + details + noLeaderReport(), lastError());
         }
         final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
         return NotReachableException.ofGateway(
-                "unreachable=gateway channel=" + settings.channel() + " " + details + refusal, link.lastError());
+                "unreachable=gateway channel=" + settings.channel() + " " + details + refusal, lastError());
     }
 
     /** Returns a sentence to append to the details of a timeout while no member leads; otherwise empty. */
@@ -425,7 +440,9 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns the transport's last error, or null. */
     Throwable lastError() {
-        return link.lastError();
+        return address.relayed() == null
+                ? link.lastError()
+                : address.relayed().link().problem();
     }
 
     /** Returns the verdict with which the gateway refuses this client for good, or null. */

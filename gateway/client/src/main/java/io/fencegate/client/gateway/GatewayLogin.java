@@ -1,6 +1,5 @@
 package io.fencegate.client.gateway;
 
-import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.fencegate.client.login.Login;
@@ -68,8 +67,8 @@ final class GatewayLogin implements FragmentHandler {
     }
 
     /** Offers the pending login message, if there is one. Returns whether it was sent. */
-    boolean flush(final ExclusivePublication requests) {
-        if (length > 0 && requests.offer(message, 0, length) > 0) {
+    boolean flush(final RequestStream requests) {
+        if (length > 0 && requests.offer(message, length) > 0) {
             length = 0;
             return true;
         }

@@ -4,12 +4,14 @@ import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.core.grant.Partition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A gateway's address, and the credentials for it. A session uses Aeron's response channels: the client subscribes to
@@ -42,8 +44,14 @@ public final class GatewayPlace {
     private final boolean isMember;
     private final List<GatewayPlace> members;
 
+    /** Null unless the gateway is reached through a proxy. */
+    private final Relayed relayed;
+
+    /** A gateway as a proxy's client addresses it. */
+    record Relayed(RelayLink link, int partition, int member) {}
+
     private GatewayPlace(final String channel, final String responseChannel, final Login login) {
-        this(channel, responseChannel, login, false, List.of());
+        this(channel, responseChannel, login, false, List.of(), null);
     }
 
     private GatewayPlace(
@@ -51,13 +59,25 @@ public final class GatewayPlace {
             final String responseChannel,
             final Login login,
             final boolean isMember,
-            final List<GatewayPlace> members) {
+            final List<GatewayPlace> members,
+            final Relayed relayed) {
         this.isMember = isMember;
         this.members = members;
         this.channel = channel;
         this.responseChannel = responseChannel;
         this.login = login;
+        this.relayed = relayed;
         isIpc = responseChannel.startsWith(CommonContext.IPC_CHANNEL);
+    }
+
+    /** Returns the address of a partition's gateway through a link that has connected. */
+    public static GatewayPlace through(final RelayLink link, final int partition, final Login login) {
+        final int count = link.memberCounts().get(partition);
+        final List<GatewayPlace> members = IntStream.range(0, count > 1 ? count : 0)
+                .mapToObj(member ->
+                        new GatewayPlace("", "", login, true, List.of(), new Relayed(link, partition, member)))
+                .toList();
+        return new GatewayPlace("", "", login, false, members, new Relayed(link, partition, 0));
     }
 
     /** Returns the address of a gateway, without credentials. See {@link #of(String, Login)}. */
@@ -89,10 +109,10 @@ public final class GatewayPlace {
             if (members.stream().anyMatch(other -> other.endpoint().equals(address.endpoint()))) {
                 throw new IllegalArgumentException("gateway member " + address.endpoint() + " is given twice");
             }
-            members.add(new GatewayPlace(address.channel, address.responseChannel, login, true, List.of()));
+            members.add(new GatewayPlace(address.channel, address.responseChannel, login, true, List.of(), null));
         }
         return new GatewayPlace(
-                members.get(0).channel, members.get(0).responseChannel, login, false, List.copyOf(members));
+                members.get(0).channel, members.get(0).responseChannel, login, false, List.copyOf(members), null);
     }
 
     /**
@@ -142,9 +162,18 @@ public final class GatewayPlace {
         return members;
     }
 
-    /** Returns the UDP request address as {@code host:port}, or null for IPC. */
+    /** Returns the UDP request address as {@code host:port}, or null for IPC. Through a proxy, it is a description. */
     public String endpoint() {
+        if (relayed != null) {
+            return isMember
+                    ? "member " + relayed.member()
+                    : relayed.link().addresses().toString();
+        }
         return ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
+    }
+
+    Relayed relayed() {
+        return relayed;
     }
 
     boolean isMember() {

@@ -199,6 +199,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        connection.allowDelay(mayDelayWrites);
         final boolean isPipelined = pending >= PIPELINE_PENDING_MIN;
         if (isPipelined && responsesAfterUseWriteRuns == 0) {
             offerUseWriteRuns();

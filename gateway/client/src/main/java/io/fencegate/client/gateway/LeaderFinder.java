@@ -2,6 +2,7 @@ package io.fencegate.client.gateway;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
+import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.leader.LeaderSearch;
 import io.fencegate.client.session.leader.MemberPort;
@@ -115,12 +116,13 @@ public final class LeaderFinder implements AutoCloseable {
     private final class Connections implements MemberPort {
         @Override
         public boolean connect(final int member) {
-            final Aeron aeron = driver.get();
             try {
-                if (aeron != null) {
-                    sessions[member] = new GatewaySession(aeron, members.get(member), clientId, ++sessionCount, label);
+                final SessionChannel.Factory channels =
+                        SessionChannel.to(members.get(member), StreamKind.WRITES, driver);
+                if (channels != null) {
+                    sessions[member] = new GatewaySession(channels, true, clientId, ++sessionCount, label);
                 }
-                return aeron != null;
+                return channels != null;
             } catch (final AeronException | IllegalStateException driverLost) {
                 return false;
             }

@@ -5,7 +5,7 @@ import io.aeron.logbuffer.BufferClaim;
 import org.agrona.DirectBuffer;
 
 /** The calls of an Aeron publication that encode and send requests, with their results. Used on the client's thread. */
-interface RequestStream {
+public interface RequestStream {
     /** Returns the longest message that can be claimed, in bytes. */
     int maxPayloadLength();
 

@@ -114,6 +114,11 @@ final class StandInGateway implements SessionChannel, RequestStream {
     }
 
     @Override
+    public int poll(final int limit) {
+        return poll();
+    }
+
+    @Override
     public long tryClaim(final int length, final BufferClaim claim) {
         claim.wrap(request, 0, START + length);
         return length;

@@ -5,6 +5,7 @@ import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.UncheckedIOException;
+import java.nio.channels.SelectableChannel;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import org.agrona.CloseHelper;
@@ -20,6 +21,9 @@ import org.agrona.CloseHelper;
 public final class ResponseSignal implements WakeSignal, AutoCloseable {
     /** The Aeron session IDs of the attached UDP connections' responses. */
     private final Map<Object, Integer> sessions = new IdentityHashMap<>();
+
+    /** The sockets of the attached streams through a proxy. */
+    private final Map<Object, SelectableChannel> sockets = new IdentityHashMap<>();
 
     private volatile Doorbell doorbell;
 
@@ -47,6 +51,18 @@ public final class ResponseSignal implements WakeSignal, AutoCloseable {
         return true;
     }
 
+    /** Attaches a stream whose responses arrive on a socket. Returns false if they cannot wake the thread. */
+    public boolean tryAttachSocket(final Object stream, final SelectableChannel socket) {
+        if (!socket.isOpen() || !tryOpen()) {
+            return false;
+        }
+        if (!sockets.containsValue(socket)) {
+            doorbell.addSocket(socket);
+        }
+        sockets.put(stream, socket);
+        return true;
+    }
+
     private boolean tryOpen() {
         try {
             if (doorbell == null) {
@@ -63,8 +79,15 @@ public final class ResponseSignal implements WakeSignal, AutoCloseable {
         return doorbell.hasRinger();
     }
 
-    /** Detaches a connection of either kind. */
+    /** Detaches a connection of any kind. */
     public void detach(final Object connection) {
+        final SelectableChannel socket = sockets.remove(connection);
+        if (socket != null) {
+            if (!sockets.containsValue(socket)) {
+                doorbell.removeSocket(socket);
+            }
+            return;
+        }
         final Integer sessionId = sessions.remove(connection);
         if (sessionId == null) {
             doorbell.stopListening();

@@ -109,6 +109,11 @@ public final class Login {
         return principal;
     }
 
+    /** {@return a copy of the secret in UTF-8} Internal: for the login at a proxy. */
+    public byte[] secret() {
+        return secret.clone();
+    }
+
     /**
      * Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. Returns null if it
      * is being derived on another thread.

@@ -9,8 +9,10 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.gateway.LeaderFinder;
+import io.fencegate.client.gateway.SessionChannel;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RetryTimer;
@@ -299,8 +301,8 @@ public final class RecordReplay implements AutoCloseable {
 
     private int connect(final GatewayPlace gateway, final long nowNs) {
         try {
-            final Aeron aeron = context.driver().get();
-            if (aeron == null) {
+            final SessionChannel.Factory channels = SessionChannel.to(gateway, StreamKind.READS, context.driver());
+            if (channels == null) {
                 return 0;
             }
             isResuming = last.position() > 0 && !isLastTrimmed && retainedFrom == 0;
@@ -308,7 +310,7 @@ public final class RecordReplay implements AutoCloseable {
             positionRequested = remaining.position();
             final int mode = (remaining.isFollowing() ? followingMode : ReplayModes.UP_TO_NOW)
                     | (asksForOffsets ? ReplayModes.WITH_OFFSETS : 0);
-            session = new ReplaySession(aeron, gateway, context.clientId(), remaining, (short) mode, responseHandler);
+            session = new ReplaySession(channels, context.clientId(), remaining, (short) mode, responseHandler);
             silence.reset();
             startRetry.next(nowNs);
         } catch (final AeronException unreachable) {

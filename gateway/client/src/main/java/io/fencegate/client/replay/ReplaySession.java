@@ -1,8 +1,6 @@
 package io.fencegate.client.replay;
 
-import io.aeron.Aeron;
-import io.fencegate.client.gateway.GatewayConnection;
-import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.gateway.SessionChannel;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -19,14 +17,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ReplaySession implements AutoCloseable {
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final ReplayResponseHandler responseHandler;
-    private final GatewayConnection connection;
+    private final SessionChannel connection;
     private final int requestLength;
     private boolean isRequestSent;
     private String lossReason = "";
 
     ReplaySession(
-            final Aeron aeron,
-            final GatewayPlace gateway,
+            final SessionChannel.Factory channels,
             final long clientId,
             final ReplayRange range,
             final short mode,
@@ -44,13 +41,12 @@ final class ReplaySession implements AutoCloseable {
                 .putResource(name, 0, nameLength);
         SchemaHistory.WIRE.stamp(request);
         requestLength = WireLimits.HEADER_LENGTH + replay.encodedLength();
-        connection = GatewayConnection.ofReplay(
-                aeron, gateway, new ReplayAdapter(responseHandler, this::onRefused), this::markLost);
+        connection = channels.open(new ReplayAdapter(responseHandler, this::onRefused), this::markLost);
     }
 
     /** Sends the request or reads one fragment, so that the caller can stop after any record. */
     int poll() {
-        if (!connection.isAdded()) {
+        if (connection.takeRequests() == null) {
             return 0;
         }
         if (!isRequestSent && connection.canSend()) {
@@ -72,7 +68,7 @@ final class ReplaySession implements AutoCloseable {
     }
 
     private int sendRequest() {
-        isRequestSent = connection.isSent(connection.requests().offer(request, 0, requestLength));
+        isRequestSent = connection.isSent(connection.takeRequests().offer(request, requestLength));
         return 1;
     }
 

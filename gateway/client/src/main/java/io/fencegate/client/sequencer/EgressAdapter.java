@@ -46,7 +46,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Used on the client's thread.
  */
-public final class EgressAdapter {
+public final class EgressAdapter implements EgressHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GrantedDecoder granted = new GrantedDecoder();
     private final QueuedDecoder queued = new QueuedDecoder();
@@ -79,11 +79,13 @@ public final class EgressAdapter {
         this.registry = new RegistryAdapter(session, bounds);
     }
 
-    void onNewEpoch() {
+    @Override
+    public void onNewEpoch() {
         session.onNewEpoch();
     }
 
     /** Decodes one message. It keeps no reference to the bytes. */
+    @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;

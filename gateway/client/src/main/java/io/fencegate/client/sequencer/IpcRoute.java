@@ -55,8 +55,12 @@ final class IpcRoute implements AutoCloseable {
                 .ingressChannel(INGRESS_CHANNEL)
                 .ingressEndpoints(null)
                 .egressChannel(EGRESS_CHANNEL)
-                .egressStreamId(ThreadLocalRandom.current().nextInt(EGRESS_STREAM_ID_MIN, Integer.MAX_VALUE));
+                .egressStreamId(newEgressStreamId());
         return true;
+    }
+
+    static int newEgressStreamId() {
+        return ThreadLocalRandom.current().nextInt(EGRESS_STREAM_ID_MIN, Integer.MAX_VALUE);
     }
 
     /** Closes the Aeron client, and returns false, if its driver is gone or has been replaced. */

@@ -26,4 +26,7 @@ interface SequencerChannel extends CommandOutlet, AutoCloseable {
 
     @Override
     void close();
+
+    /** Frees the signal, after the last {@link #close()}. */
+    default void closeSignal() {}
 }

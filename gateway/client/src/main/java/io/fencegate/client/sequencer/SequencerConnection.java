@@ -45,7 +45,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private final String ingressEndpoints;
     private final EgressChannel egressChannel;
     private final LoginSupplier logins;
-    private final EgressAdapter adapter;
+    private final EgressHandler adapter;
     private final Egress egress = new Egress();
     private final GrantWakeUp grants = new GrantWakeUp();
     private final RetryTimer connectTimer;
@@ -57,6 +57,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private Throwable lastError;
     private long keptAliveNs;
     private long epoch;
+    private int egressStreamId = AeronCluster.Configuration.egressStreamId();
     private int egressSessionId;
     private boolean isConnectTimerRunning;
     private boolean isOfferLost;
@@ -86,6 +87,18 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             final RetryTimer connectTimer,
             final Backoff backoff,
             final EgressAdapter adapter) {
+        this(aeron, ingressEndpoints, egressChannel, logins, connectTimer, backoff, (EgressHandler) adapter);
+    }
+
+    /** Like the other constructor, for a caller that does not decode the responses. */
+    public SequencerConnection(
+            final Supplier<Aeron> aeron,
+            final String ingressEndpoints,
+            final String egressChannel,
+            final LoginSupplier logins,
+            final RetryTimer connectTimer,
+            final Backoff backoff,
+            final EgressHandler adapter) {
         this.aeron = aeron;
         this.ingressEndpoints = ingressEndpoints;
         this.egressChannel = new EgressChannel(egressChannel, ingressEndpoints);
@@ -93,6 +106,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         this.connectTimer = connectTimer;
         this.backoff = backoff;
         this.adapter = adapter;
+    }
+
+    /** Gives the session a response stream of its own. Sessions that share a port otherwise receive all responses. */
+    public void useOwnEgressStream() {
+        egressStreamId = IpcRoute.newEgressStreamId();
     }
 
     /** Makes connection attempts prefer a route, which the caller closes after this connection. */
@@ -195,6 +213,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
                 .egressChannel(responseChannel)
+                .egressStreamId(egressStreamId)
                 .egressListener(egress);
         isIpc = ipc != null && ipcAttempts < IPC_ATTEMPTS_MAX && ipc.tryUse(context);
         ipcAttempts = isIpc ? ipcAttempts + 1 : 0;
@@ -255,8 +274,8 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         return cluster == null || !hasResponse ? null : grants.attach(cluster, isIpc, egressSessionId);
     }
 
-    /** Frees the signal, after the last {@link #close()}. */
-    void closeSignal() {
+    @Override
+    public void closeSignal() {
         grants.close();
     }
 

@@ -9,6 +9,8 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginSupplier;
+import io.fencegate.client.relay.RelayLink;
+import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RequestIds;
@@ -29,6 +31,10 @@ import java.util.regex.Pattern;
  * <p>Used on the client's thread.
  */
 public final class SequencerLink implements SequencerTransport, AutoCloseable {
+    /** For the message about a sequencer that never responds over UDP. */
+    public static final String NAT_ADVICE = "Behind NAT, as in a container, they cannot: connect through a proxy with"
+            + " fencegate+tls://HOST instead.";
+
     /** Any other response channel was chosen by the user, and is used as it is. */
     private static final Pattern LOOPBACK_EGRESS =
             Pattern.compile("aeron:udp\\?endpoint=(localhost|127\\.0\\.0\\.1):0");
@@ -39,9 +45,13 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     private final AeronLink link;
     private final IdentifyPublisher identify;
     private final LoginSupplier logins;
-    private final SequencerConnection cluster;
     private final IpcRoute ipc;
+    private final Backoff backoff;
     private SequencerChannel connection;
+
+    /** Null unless the sequencer is reached through a proxy. */
+    private RelayLink relay;
+
     private boolean isStarted;
     private boolean isClosed;
 
@@ -68,13 +78,14 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         this.engine = new LeaseEngine(settings.clientId(), times, new RequestIds(seed), jitter, System.nanoTime());
         this.identify = new IdentifyPublisher(settings.clientId(), settings.label());
         this.logins = new LoginSupplier(settings.login(), LoginPlace.SEQUENCER);
-        this.cluster = new SequencerConnection(
+        this.backoff = times.newBackoff(jitter);
+        final SequencerConnection cluster = new SequencerConnection(
                 link,
                 settings.ingressEndpoints(),
                 settings.egressChannel(),
                 logins,
                 times.newRetryTimer(),
-                times.newBackoff(jitter),
+                backoff,
                 new EgressAdapter(engine.session()));
         this.connection = cluster;
         this.ipc = new IpcRoute(link, settings.ingressEndpoints());
@@ -89,6 +100,17 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
             throw new IllegalStateException("The link to the sequencer is in use.");
         }
         connection = new StandInSequencer(new EgressAdapter(engine.session()));
+    }
+
+    /** Makes an unused link reach the sequencer through a proxy. */
+    public void useRelay(final RelayLink proxies) {
+        relay = proxies;
+        connection = new RelayedSequencer(relay, logins, backoff, new EgressAdapter(engine.session()));
+    }
+
+    /** Returns whether the link is in use, and has no session. */
+    public boolean isMissed() {
+        return isStarted && !connection.isConnected();
     }
 
     public LeaseEngine engine() {
@@ -209,7 +231,10 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         if (logins.refusal() != null && !isConnected) {
             return new LoginRefusedException(logins.refusal(), logins.name(), details);
         }
-        if (!link.isConnected()) {
+        if (relay != null && !relay.isConnected()) {
+            return relay.failure();
+        }
+        if (relay == null && !link.isConnected()) {
             return new NotReachableException(
                     "Cannot reach the sequencer without a running media driver: " + details
                             + ". Start the driver; the client reconnects automatically.",
@@ -222,10 +247,14 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
                     null);
         }
         final Throwable cause = connection.lastError();
+        if (relay != null) {
+            return new NotReachableException(
+                    "The proxy reaches no sequencer node: " + details + ". Check that the nodes are running.", cause);
+        }
         return new NotReachableException(
                 "No sequencer node responded: " + details
                         + ". Check that the nodes are running, that these are their ingress endpoints, and that"
-                        + " they can reach this client's egress channel.",
+                        + " they can reach this client's egress channel. " + NAT_ADVICE,
                 cause == null ? link.lastError() : cause);
     }
 
@@ -233,7 +262,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
     public void close() {
         isClosed = true;
         connection.close();
-        cluster.closeSignal();
+        connection.closeSignal();
         ipc.close();
     }
 }

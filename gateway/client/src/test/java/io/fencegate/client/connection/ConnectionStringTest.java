@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,17 @@ class ConnectionStringTest {
         assertEquals(
                 Optional.of("aeron:udp?endpoint=a:13140|control=a:13141,aeron:udp?endpoint=b:7|control=b:8"),
                 ConnectionString.parse("fencegate:local?gateway=a,b:7").gatewayChannel());
+    }
+
+    @Test
+    void namesProxies() {
+        final ConnectionString url =
+                ConnectionString.parse("fencegate+tls://app:hunter2hunter2@a,[::1]:9/?ca=c%2Ba.pem");
+        assertEquals(
+                "fencegate+tls://a:7379,[::1]:9", url.proxies().orElseThrow().toString());
+        assertEquals(Path.of("c+a.pem"), url.proxies().orElseThrow().authorities());
+        assertEquals(Optional.empty(), url.sequencerEndpoints());
+        assertEquals("fencegate+tls://app:***@a,[::1]:9/?ca=c%2Ba.pem", url.toString());
     }
 
     @Test
@@ -55,6 +67,11 @@ class ConnectionStringTest {
                 "fencegate://a?gateway=b,c,b | given twice",
                 "fencegate://a?gateway=b,ipc | cannot hold ipc",
                 "fencegate://a?gateway=ipc | needs aeron-dir",
+                "fencegate+tls:// | proxy 0 must be HOST",
+                "fencegate+tls://a?gateway=auto | the proxy knows the servers",
+                "fencegate+tls://a?key=b | needs cert",
+                "fencegate+tcp://a?ca=b | applies only to fencegate+tls",
+                "fencegate://a?ca=b | applies only to fencegate+tls",
                 "fencegate://a?dir=b | applies only to",
                 "fencegate://a?signature=required | needs name:secret",
                 "fencegate://a?password=hunter2 | unknown parameter",

@@ -103,6 +103,11 @@ final class RecordingChannel implements SessionChannel, RequestStream {
     }
 
     @Override
+    public int poll(final int limit) {
+        return poll();
+    }
+
+    @Override
     public int poll() {
         return 0;
     }

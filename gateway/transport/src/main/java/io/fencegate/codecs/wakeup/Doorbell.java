@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectableChannel;
@@ -39,6 +40,9 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     private static final int BACKLOG = 4096;
 
     private static final int DRAIN_LENGTH = 64;
+
+    /** The attachment of an added socket's key. */
+    private static final Object ADDED = new Object();
 
     private final ReentrantLock selecting = new ReentrantLock();
     private final List<SelectionKey> sockets = new ArrayList<>();
@@ -189,15 +193,20 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         synchronized (sockets) {
             isWatchingSockets = isWatching;
             for (int i = 0; i < sockets.size(); i++) {
-                sockets.get(i).interestOps(socketInterest());
+                try {
+                    sockets.get(i).interestOps(socketInterest());
+                } catch (final CancelledKeyException ignored) {
+                    // A broken connection's socket is closed before it is removed.
+                }
             }
         }
     }
 
-    void addSocket(final DatagramChannel socket) {
+    /** Adds a socket that its owner reads and closes. */
+    public void addSocket(final SelectableChannel socket) {
         synchronized (sockets) {
             try {
-                sockets.add(socket.register(selector, socketInterest()));
+                sockets.add(socket.register(selector, socketInterest(), ADDED));
             } catch (final ClosedChannelException ex) {
                 throw new UncheckedIOException("cannot watch a closed socket", ex);
             }
@@ -208,13 +217,13 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     /**
      * Returns once the selector has deregistered the socket; until then, closing the socket would not free its port.
      */
-    void removeSocket(final DatagramChannel socket) {
+    public void removeSocket(final SelectableChannel socket) {
         final SelectionKey key = socket.keyFor(selector);
-        if (key == null) {
-            return;
-        }
         synchronized (sockets) {
-            sockets.remove(key);
+            sockets.removeIf(added -> added.channel() == socket);
+            if (key == null) {
+                return;
+            }
             key.cancel();
         }
         awaitDeregistration(socket);
@@ -236,7 +245,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         disarm();
         stopListening();
         for (final SelectionKey key : selector.keys()) {
-            if (!(key.channel() instanceof DatagramChannel)) {
+            if (key.attachment() != ADDED) {
                 CloseHelper.quietClose(key.channel());
             }
         }
@@ -268,8 +277,8 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
 
     private void onReady(final SelectionKey key) {
         try {
-            if (key.channel() instanceof DatagramChannel socket) {
-                readable.add(socket);
+            if (key.attachment() == ADDED) {
+                readable.add(key.channel());
             } else if (key.channel() instanceof SocketChannel ringer && ringer.read(drained.clear()) < 0) {
                 ringer.close();
             } else if (key.channel() instanceof ServerSocketChannel ready) {

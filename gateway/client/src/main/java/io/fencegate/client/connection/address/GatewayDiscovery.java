@@ -35,7 +35,7 @@ public final class GatewayDiscovery {
                     "Cannot discover the gateways: unreachable=sequencer ("
                             + problems.stream().map(CompletableFuture::join).collect(Collectors.joining("; "))
                             + "). Check that the nodes run this release and that their TCP ports are open, or list the"
-                            + " gateways in the connection string.",
+                            + " gateways in the connection string. For a proxy, use fencegate+tls://.",
                     null);
         }
         return channel;

@@ -13,8 +13,19 @@ import java.util.regex.Pattern;
 
 /** The query part of a connection string. */
 public final class Parameters {
-    private static final List<String> NAMES =
-            List.of("gateway", "ttl", "timeout", "label", "credentials", "signature", "reply", "aeron-dir", "dir");
+    private static final List<String> NAMES = List.of(
+            "gateway",
+            "ttl",
+            "timeout",
+            "label",
+            "credentials",
+            "signature",
+            "reply",
+            "aeron-dir",
+            "dir",
+            "ca",
+            "cert",
+            "key");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
     private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 

@@ -125,7 +125,17 @@ public final class ClientLoop {
 
     /** Returns what keeps the connection from a session, if that is more than a silent server, or else null. */
     FencegateException connectFailure() {
-        return locked(() -> isReconnecting || !source.hasSequencer() ? source.connectFailure() : client.loginRefusal());
+        return locked(() -> {
+            if (isReconnecting || !source.hasSequencer()) {
+                return source.connectFailure();
+            }
+            return lacksProxy() ? client.proxyFailure() : client.loginRefusal();
+        });
+    }
+
+    /** Returns whether the client has lost its proxy. Needs the mutex. */
+    boolean lacksProxy() {
+        return client != null && client.proxyFailure() != null;
     }
 
     /** Returns what has closed the connection, or else {@link #connectFailure()}. Null after a plain close. */
@@ -481,7 +491,7 @@ public final class ClientLoop {
             final FencegateClient old = client;
             final Runnable closeOld = () -> CloseHelper.close(old);
             update(() -> {
-                tasks.forEach(task -> task.onClientGone("the local Fencegate restarted on other ports"));
+                tasks.forEach(task -> task.onClientGone(source.moveReason()));
                 use(replacement);
                 isReconnecting = false;
                 replacement = null;

@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.FencegateException;
 
 /** Supplies a connection's polling client and owns its media driver, if it has one. */
 public interface ClientSource extends AutoCloseable {
@@ -12,12 +12,17 @@ public interface ClientSource extends AutoCloseable {
     void connectLater();
 
     /** Returns why the last {@link #reconnectIfMoved()} found no server, or null. Thread-safe. */
-    NotReachableException connectFailure();
+    FencegateException connectFailure();
 
     long clientId();
 
     /** Returns a client with the same clientId if the servers have moved or after {@link #reset()}, or else null. */
     FencegateClient reconnectIfMoved();
+
+    /** Returns why {@link #reconnectIfMoved()} replaces a client that works. */
+    default String moveReason() {
+        return "the local Fencegate restarted on other ports";
+    }
 
     /** Whether a thread of the source's own media driver has died. It throws the error if a new driver would too. */
     boolean hasFailed();

@@ -10,12 +10,17 @@ public final class Reachability implements Task {
     /** A shorter gap, as in a failover or while a first session starts, is not an outage. */
     private static final long OUTAGE_MIN_NS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final String PROXY = "proxy";
+
     private final List<Runnable> observers = new ArrayList<>();
     private final ClientLoop loop;
     private final String description;
     private long reachedNs = System.nanoTime();
     private boolean wasReached = true;
     private String reported;
+    private String reportedMessage;
+    private long checkedNs = reachedNs;
 
     /** {@code description} names the connection in the log, and must not hold a secret. */
     public Reachability(final ClientLoop loop, final String description) {
@@ -52,16 +57,27 @@ public final class Reachability implements Task {
         }
         if (server == null || wasReached) {
             reachedNs = nowNs;
-        } else if (!server.equals(reported) && nowNs - reachedNs > OUTAGE_MIN_NS) {
-            final Throwable cause = loop.connectFailure();
-            report(
-                    server,
-                    Level.WARNING,
-                    "The " + server + " is unreachable; reconnecting: unreachable=" + server
-                            + (cause == null ? "" : " cause=\"" + cause.getMessage() + '"'));
+        } else if (nowNs - reachedNs > OUTAGE_MIN_NS) {
+            reportOutage(server, nowNs);
         }
         wasReached = server == null;
         return false;
+    }
+
+    /** The cause of a proxy's outage can change, as when it returns with a certificate that is not trusted. */
+    private void reportOutage(final String missing, final long nowNs) {
+        if (reported != null && nowNs - checkedNs < CHECK_INTERVAL_NS) {
+            return;
+        }
+        checkedNs = nowNs;
+        final String server = loop.lacksProxy() ? PROXY : missing;
+        final Throwable cause = loop.connectFailure();
+        final String message = "The " + server + " is unreachable; reconnecting: unreachable=" + server
+                + (cause == null ? "" : " cause=\"" + cause.getMessage() + '"');
+        if (!server.equals(reported) || server.equals(PROXY) && !message.equals(reportedMessage)) {
+            reportedMessage = message;
+            report(server, Level.WARNING, message);
+        }
     }
 
     private void report(final String server, final Level level, final String message) {

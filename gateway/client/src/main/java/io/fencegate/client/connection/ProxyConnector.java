@@ -1,0 +1,127 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.engine.ClientSource;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.relay.ProxyAddresses;
+import io.fencegate.client.relay.RelayLink;
+import java.security.SecureRandom;
+import java.time.Duration;
+import org.agrona.CloseHelper;
+
+/** Turns a connection string that names proxies into a polling client. Used on the connection's thread. */
+final class ProxyConnector implements ClientSource {
+    private final ProxyAddresses proxies;
+    private final ClientConfig config;
+
+    /** The link of the last client, which owns it; or null. */
+    private RelayLink current;
+
+    /** The link for the next client, until it has connected; or null. */
+    private RelayLink pending;
+
+    private int failedSearches;
+    private volatile FencegateException connectFailure;
+
+    ProxyConnector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
+        if (!needsSequencer) {
+            throw new IllegalArgumentException(
+                    "A proxy needs the sequencer's tokens. With a LockService, use fencegate://?gateway=HOST.");
+        }
+        proxies = url.proxies().orElseThrow();
+        proxies.checkFiles();
+        config = Connector.configOf(url, "", new SecureRandom().nextLong(), timeout.toNanos())
+                .withLogin(Connector.loginOf(url));
+    }
+
+    @Override
+    public FencegateClient connect() {
+        pending = new RelayLink(proxies, config.login()).await(config.callTimeoutNs());
+        final FencegateClient client = newClient();
+        try {
+            client.describe("fencegate");
+        } catch (final LeaseRefusedException ignored) {
+            // Any response proves that the sequencer has accepted the login.
+        } catch (final RuntimeException | LinkageError failure) {
+            client.close();
+            throw failure;
+        }
+        return client;
+    }
+
+    @Override
+    public void connectLater() {
+        pending = new RelayLink(proxies, config.login());
+    }
+
+    @Override
+    public FencegateException connectFailure() {
+        return connectFailure;
+    }
+
+    @Override
+    public long clientId() {
+        return config.clientId();
+    }
+
+    @Override
+    public FencegateClient reconnectIfMoved() {
+        if (pending == null) {
+            if (current != null && !current.isOutdated()) {
+                return null;
+            }
+            pending = new RelayLink(proxies, config.login());
+            failedSearches = 0;
+        }
+        if (!pending.checkConnection()) {
+            if (failedSearches != pending.failedSearches()) {
+                failedSearches = pending.failedSearches();
+                connectFailure = pending.failure();
+            }
+            return null;
+        }
+        return newClient();
+    }
+
+    private FencegateClient newClient() {
+        final FencegateClient client = FencegateClient.through(config, pending);
+        current = pending;
+        pending = null;
+        connectFailure = null;
+        return client;
+    }
+
+    @Override
+    public String moveReason() {
+        return "the proxies now have other partitions or gateway members";
+    }
+
+    @Override
+    public boolean hasFailed() {
+        return false;
+    }
+
+    @Override
+    public void reset() {
+        close();
+        current = null;
+    }
+
+    @Override
+    public boolean hasSequencer() {
+        return true;
+    }
+
+    @Override
+    public boolean hasGateway() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(pending);
+        pending = null;
+    }
+}

@@ -1,0 +1,195 @@
+package io.fencegate.client.relay;
+
+import io.fencegate.client.login.Login;
+import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.login.LoginRefusal;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
+import java.security.cert.CertificateException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.agrona.CloseHelper;
+
+/**
+ * Tries each proxy once, until one relays. It runs on a thread of its own, because name lookups and TLS handshakes are
+ * slow. The client's thread reads the results once {@link #isDone()}.
+ */
+final class ProxySearch {
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final Thread thread = new Thread(this::run, "fencegate-proxy-search");
+    private final ProxyAddresses addresses;
+    private final Login login;
+    private final List<Integer> expected;
+    private final long timeoutNs;
+
+    private int index;
+    private SSLContext tls;
+    private ProxySocket socket;
+    private ProxyHandshake.Greeting greeting;
+    private LoginRefusal refusal;
+    private boolean mayPass;
+    private boolean areAllDifferent = true;
+    private boolean isCancelled;
+    private volatile boolean isDone;
+
+    /**
+     * Starts the search.
+     *
+     * @param first the index of the proxy to try first
+     * @param expected the member counts that a proxy must have, or null for any
+     */
+    ProxySearch(
+            final ProxyAddresses addresses,
+            final Login login,
+            final int first,
+            final List<Integer> expected,
+            final long timeoutNs) {
+        this.addresses = addresses;
+        this.login = login;
+        this.index = first;
+        this.expected = expected;
+        this.timeoutNs = timeoutNs;
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+
+    /** Returns the socket, which is ready for frames, or null if no proxy relays. */
+    ProxySocket socket() {
+        return socket;
+    }
+
+    int index() {
+        return index;
+    }
+
+    ProxyHandshake.Greeting greeting() {
+        return greeting;
+    }
+
+    /** Returns why a proxy has refused the login, or null. */
+    LoginRefusal refusal() {
+        return refusal;
+    }
+
+    /** Returns whether another search may succeed, although nobody changes a setting or closes a client. */
+    boolean mayPass() {
+        return mayPass && refusal == null;
+    }
+
+    /** Returns whether every proxy has other partitions or members than expected. */
+    boolean areAllDifferent() {
+        return areAllDifferent;
+    }
+
+    String problems() {
+        return String.join("; ", problems);
+    }
+
+    /** Ends the search, and closes the socket that it has found or will find. */
+    synchronized void cancel() {
+        isCancelled = true;
+        thread.interrupt();
+        CloseHelper.quietClose(socket);
+    }
+
+    private void run() {
+        try {
+            tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
+            final int count = addresses.proxies().size();
+            for (int tried = 0; tried < count && !thread.isInterrupted() && !tryProxy(); tried++) {
+                index = (index + 1) % count;
+            }
+        } catch (final RuntimeException | Error failure) {
+            areAllDifferent = false;
+            mayPass = failure instanceof OutOfMemoryError;
+            problems.add(failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString());
+        } finally {
+            isDone = true;
+        }
+    }
+
+    private boolean tryProxy() {
+        final InetSocketAddress proxy = addresses.proxies().get(index);
+        try {
+            final List<InetAddress> hosts =
+                    new ArrayList<>(Arrays.asList(InetAddress.getAllByName(proxy.getHostString())));
+            // Spreads clients over the addresses of one name, and keeps a silent one from always being first.
+            Collections.shuffle(hosts);
+            return hosts.stream().anyMatch(host -> !thread.isInterrupted() && tryHost(proxy, host));
+        } catch (final UnknownHostException unknown) {
+            onProblem("the host name does not resolve", true);
+            return false;
+        }
+    }
+
+    private boolean tryHost(final InetSocketAddress proxy, final InetAddress host) {
+        SocketChannel channel = null;
+        ProxyHandshake handshake = null;
+        try {
+            channel = SocketChannel.open();
+            final ProxySocket opened = tls == null ? new ProxySocket(channel) : new TlsSocket(channel, tls, proxy);
+            handshake = new ProxyHandshake(opened, timeoutNs);
+            return tryKeep(opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login));
+        } catch (final ProxyHandshake.RefusedException refused) {
+            refusal = refused.refusal == null ? refusal : refused.refusal;
+            onProblem(refused.getMessage(), false);
+        } catch (final SSLException failed) {
+            onProblem(describe(failed), false);
+        } catch (final IOException failed) {
+            final boolean isMute = handshake != null && channel.isConnected() && !handshake.hasReply();
+            onProblem(failed.getMessage() + (isMute ? schemeHint() : ""), true);
+        } finally {
+            CloseHelper.quietCloseAll(handshake, socket == null ? channel : null);
+        }
+        return false;
+    }
+
+    private synchronized boolean tryKeep(final ProxySocket opened, final ProxyHandshake.Greeting found) {
+        if (expected != null && !expected.equals(found.memberCounts())) {
+            problems.add(addresses.name(index) + ": its partitions have " + found.memberCounts() + " members, not "
+                    + expected);
+        } else if (!isCancelled) {
+            socket = opened;
+            greeting = found;
+        }
+        return socket != null;
+    }
+
+    private String describe(final SSLException failed) {
+        final String message = "the TLS handshake failed: " + NameText.printable(String.valueOf(failed.getMessage()));
+        if (failed.getCause() instanceof CertificateException) {
+            return message + " (the certificate must name this host, and its authority must be in ca=FILE or in the"
+                    + " JVM's trust store)";
+        }
+        return message
+                + (failed instanceof SSLHandshakeException
+                        ? " (a proxy with proxy.tls.client.ca needs cert= from that authority, and the key= of it)"
+                        : schemeHint());
+    }
+
+    private String schemeHint() {
+        return tls == null
+                ? " (a proxy with TLS needs fencegate+tls://)"
+                : " (a proxy without TLS needs fencegate+tcp://, and one with proxy.tls.client.ca needs cert= and key=)";
+    }
+
+    private void onProblem(final String problem, final boolean isTransient) {
+        problems.add(addresses.name(index) + ": " + problem);
+        mayPass |= isTransient;
+        areAllDifferent = false;
+    }
+}

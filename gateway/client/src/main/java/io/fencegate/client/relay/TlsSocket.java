@@ -1,0 +1,91 @@
+package io.fencegate.client.relay;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * A {@link ProxySocket} with TLS. Flushing and receiving perform the handshake, and no output is sent before the
+ * proxy's certificate and host name are verified. The JDK allocates for each TLS record.
+ */
+final class TlsSocket extends ProxySocket {
+    private final SSLEngine engine;
+    private final ByteBuffer received = ByteBuffer.allocate(2 * CHUNK_LENGTH);
+    private final ByteBuffer encrypted = ByteBuffer.allocate(2 * CHUNK_LENGTH).flip();
+
+    TlsSocket(final SocketChannel channel, final SSLContext context, final InetSocketAddress proxy) {
+        super(channel);
+        engine = context.createSSLEngine(proxy.getHostString().replaceAll("^\\[|(%.*)?]$", ""), proxy.getPort());
+        engine.setUseClientMode(true);
+        final SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+    }
+
+    @Override
+    boolean receive() throws IOException {
+        if (requireOpen(channel.read(received)) == 0) {
+            return false;
+        }
+        received.flip();
+        boolean hasProgress = true;
+        while (hasProgress && received.hasRemaining()) {
+            final SSLEngineResult result = engine.unwrap(received, input.room(CHUNK_LENGTH));
+            input.onAdded(result.bytesProduced());
+            hasProgress = advance(result);
+            if (result.getStatus() != Status.CLOSED && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+                hasProgress = flush();
+            }
+        }
+        received.compact();
+        return true;
+    }
+
+    @Override
+    boolean flush() throws IOException {
+        while (!encrypted.hasRemaining() || channel.write(encrypted) > 0) {
+            if (!encrypted.hasRemaining() && !encryptNext()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns false if there is nothing to send, or the handshake waits for the proxy. */
+    private boolean encryptNext() throws IOException {
+        if (output.isEmpty() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
+            return false;
+        }
+        final SSLEngineResult result = engine.wrap(output.first(CHUNK_LENGTH), encrypted.clear());
+        encrypted.flip();
+        output.skip(result.bytesConsumed());
+        if (result.getStatus() == Status.CLOSED) {
+            throw new EOFException("the proxy closed the connection");
+        }
+        return advance(result);
+    }
+
+    /** Runs the tasks of a handshake, and returns whether the engine has made progress. */
+    private boolean advance(final SSLEngineResult result) throws SSLException {
+        if (result.getStatus() == Status.BUFFER_OVERFLOW) {
+            throw new SSLException("a TLS record is too long");
+        }
+        boolean hasProgress = result.bytesConsumed() + result.bytesProduced() > 0;
+        if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
+            for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+                task.run();
+                hasProgress = true;
+            }
+        }
+        return hasProgress;
+    }
+}
