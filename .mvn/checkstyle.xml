@@ -48,7 +48,7 @@
         <module name="SuppressionXpathSingleFilter">
             <!-- A record that gains a component keeps its released constructor, also with up to 9 parameters. -->
             <property name="id" value="parameters"/>
-            <property name="query" value="//RECORD_DEF[./IDENT[@text='ClientConfig' or @text='GatewayConfig']]/OBJBLOCK/CTOR_DEF/IDENT"/>
+            <property name="query" value="//RECORD_DEF[./IDENT[@text='ClientConfig' or @text='GatewayConfig' or @text='ProxyConfig']]/OBJBLOCK/CTOR_DEF/IDENT"/>
         </module>
         <module name="ParameterNumber">
             <property name="id" value="parametersOfCallbacks"/>

@@ -71,4 +71,33 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- The thread-safe API's tests once more, with TLS and a proxy: see ThroughProxy. -->
+                        <id>through-proxy</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <testClassesDirectory>${root.directory}/gateway/testkit/target/test-classes</testClassesDirectory>
+                            <additionalClasspathElements>${project.build.testOutputDirectory}</additionalClasspathElements>
+                            <includes>io/fencegate/client/connection/*Test.java</includes>
+                            <excludedGroups>aeron,${tests.excluded}</excludedGroups>
+                            <reportNameSuffix>tls</reportNameSuffix>
+                            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                            <systemPropertyVariables>
+                                <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -3,6 +3,7 @@ package io.fencegate.proxy;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.connection.Connections;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.relay.Relays;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
@@ -32,6 +33,7 @@ final class EventLoop implements AutoCloseable {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Backend backend;
     private final Connections connections;
+    private final Relays relays;
     private final ProxyCounters counters;
     private final NanoClock clock;
     private final Consumer<Throwable> onFailure;
@@ -44,27 +46,30 @@ final class EventLoop implements AutoCloseable {
     private EventLoop(
             final Backend backend,
             final Connections connections,
+            final Relays relays,
             final ProxyCounters counters,
             final NanoClock clock,
             final Consumer<Throwable> onFailure) {
         this.backend = backend;
         this.connections = connections;
+        this.relays = relays;
         this.counters = counters;
         this.clock = clock;
         this.onFailure = onFailure;
         housekeepingNs = clock.nanoTime();
         readBackend();
-        schedule = new PollSchedule(backend, housekeepingNs);
+        schedule = new PollSchedule(backend, relays, housekeepingNs);
     }
 
     /** Starts the thread, which from then on owns the backend and the connections. */
     static EventLoop start(
             final Backend backend,
             final Connections connections,
+            final Relays relays,
             final ProxyCounters counters,
             final NanoClock clock,
             final Consumer<Throwable> onFailure) {
-        final EventLoop loop = new EventLoop(backend, connections, counters, clock, onFailure);
+        final EventLoop loop = new EventLoop(backend, connections, relays, counters, clock, onFailure);
         loop.thread.start();
         return loop;
     }
@@ -126,10 +131,12 @@ final class EventLoop implements AutoCloseable {
     private void doWork() {
         int clientWork = sockets.run(waitNs, TASKS_NS);
         final long nowNs = clock.nanoTime();
+        clientWork += relays.doWork(nowNs);
         final int backendWork = backend.doWork(nowNs);
         clientWork += connections.doWork();
         if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
             readBackend();
+            relays.checkDeadlines(nowNs);
             clientWork += connections.checkDeadlines(nowNs);
             housekeepingNs = nowNs;
         }
@@ -143,6 +150,7 @@ final class EventLoop implements AutoCloseable {
 
     private void drain() {
         connections.drain();
+        relays.close();
         final long startNs = clock.nanoTime();
         waitNs = PollSchedule.NO_WAIT;
         while (!connections.isEmpty() && clock.nanoTime() - startNs < DRAIN_NS) {

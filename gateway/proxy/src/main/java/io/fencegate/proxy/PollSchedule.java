@@ -2,6 +2,7 @@ package io.fencegate.proxy;
 
 import io.fencegate.codecs.idle.SpinPhase;
 import io.fencegate.proxy.backend.Backend;
+import io.fencegate.proxy.relay.Relays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -22,16 +23,18 @@ final class PollSchedule {
 
     private final SpinPhase spinPhase = new SpinPhase(AWAKE_NS);
     private final Backend backend;
+    private final Relays relays;
     private long activeNs;
 
-    PollSchedule(final Backend backend, final long nowNs) {
+    PollSchedule(final Backend backend, final Relays relays, final long nowNs) {
+        this.relays = relays;
         this.backend = backend;
         activeNs = nowNs;
     }
 
     /** Ends a duty cycle, perhaps with a short pause. Returns how long the next one may wait for a socket. */
     long idle(final int clientWork, final int backendWork, final long nowNs) {
-        final boolean isAwaitingResponse = backend.isAwaitingResponse();
+        final boolean isAwaitingResponse = backend.isAwaitingResponse() || relays.isAwaitingResponse();
         if (clientWork > 0 || (backendWork > 0 && isAwaitingResponse)) {
             activeNs = nowNs;
             return NO_WAIT;
@@ -44,6 +47,6 @@ final class PollSchedule {
             LockSupport.parkNanos(PARK_NS);
             return NO_WAIT;
         }
-        return isAwaitingResponse || backend.hasWaiters() ? WAITER_POLL_NS : IDLE_POLL_NS;
+        return isAwaitingResponse || backend.hasWaiters() || !relays.isEmpty() ? WAITER_POLL_NS : IDLE_POLL_NS;
     }
 }

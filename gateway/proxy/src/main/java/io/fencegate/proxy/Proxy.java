@@ -4,8 +4,10 @@ import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.command.Commands;
 import io.fencegate.proxy.connection.ConnectionLimits;
 import io.fencegate.proxy.connection.Connections;
+import io.fencegate.proxy.metrics.CloseReports;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.relay.Relays;
 import io.fencegate.proxy.tls.TlsServer;
 import io.netty.util.ResourceLeakDetector;
 import java.net.InetSocketAddress;
@@ -43,9 +45,12 @@ public final class Proxy implements AutoCloseable {
             final ConnectionLimits limits = new ConnectionLimits(
                     config.connections(), config.idleTimeout().toNanos(), memoryMax);
             final Commands commands = new Commands(backend, config.loginRequired(), counters);
-            final Connections connections = new Connections(limits, commands, startedTls, counters, clock);
+            final CloseReports reports = new CloseReports(counters, clock);
+            final Relays relays = new Relays(config.javaClients(), counters, reports, clock);
+            final Connections connections =
+                    new Connections(limits, commands, startedTls, counters, reports, relays, clock);
             counters.set(ProxyCounter.BUFFERED_BYTES_MAX, memoryMax);
-            startedLoop = EventLoop.start(backend, connections, counters, clock, onFailure);
+            startedLoop = EventLoop.start(backend, connections, relays, counters, clock, onFailure);
             address = startedLoop.listen(config.listen());
         } catch (final RuntimeException | Error failure) {
             CloseHelper.quietCloseAll(startedLoop == null ? backend : startedLoop, startedTls);

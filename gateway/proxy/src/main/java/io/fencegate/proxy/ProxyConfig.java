@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param insecure whether it may listen beyond loopback without TLS or required logins
  * @param connections the most connections at once
  * @param idleTimeout the time after which an unused connection is closed; zero for never
+ * @param javaClients the most Java clients at once, which do not count as connections
  */
 public record ProxyConfig(
         InetSocketAddress listen,
@@ -27,8 +28,10 @@ public record ProxyConfig(
         boolean loginRequired,
         boolean insecure,
         int connections,
-        Duration idleTimeout) {
+        Duration idleTimeout,
+        int javaClients) {
     public static final int CONNECTIONS_DEFAULT = 10_000;
+    public static final int JAVA_CLIENTS_DEFAULT = 200;
     public static final Duration IDLE_TIMEOUT_DEFAULT = Duration.ofMinutes(10);
 
     private static final int CONNECTIONS_MAX = 1_000_000;
@@ -53,6 +56,28 @@ public record ProxyConfig(
         if (!insecure && !listen.getAddress().isLoopbackAddress()) {
             requireProtection(listen, tlsCertificate != null, loginRequired);
         }
+    }
+
+    /** Creates settings with the default limit on Java clients. */
+    public ProxyConfig(
+            final InetSocketAddress listen,
+            final Path tlsCertificate,
+            final Path tlsKey,
+            final Path tlsClientCa,
+            final boolean loginRequired,
+            final boolean insecure,
+            final int connections,
+            final Duration idleTimeout) {
+        this(
+                listen,
+                tlsCertificate,
+                tlsKey,
+                tlsClientCa,
+                loginRequired,
+                insecure,
+                connections,
+                idleTimeout,
+                JAVA_CLIENTS_DEFAULT);
     }
 
     /** Returns the default settings for a loopback address: no TLS, and optional logins. */

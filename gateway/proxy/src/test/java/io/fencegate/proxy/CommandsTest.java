@@ -121,7 +121,7 @@ class CommandsTest extends ProxyFixture {
                 "CLIENT SETINFO LIB-NAME x|+OK",
                 "CLIENT ID|:1",
                 "CLIENT GETNAME|$-1",
-                "COMMAND COUNT|:20",
+                "COMMAND COUNT|:21",
                 "COMMAND DOCS|[]",
                 "COMMAND INFO fg.get set|[['fg.get' :2 [] :0 :0 :0] $-1]"
             })

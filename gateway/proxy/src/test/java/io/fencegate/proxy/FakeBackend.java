@@ -16,6 +16,8 @@ import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.RequestId;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.proxy.backend.Upstreams;
+import io.fencegate.proxy.relay.FakeUpstreams;
 import io.fencegate.testsupport.Await;
 import java.util.List;
 import java.util.Queue;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
 
 /** Shows each call to the test's thread, which decides its result. Only logins complete by themselves. */
 final class FakeBackend implements Backend {
+    final FakeUpstreams servers = new FakeUpstreams();
+
     static final String SECRET = "correct-horse";
 
     /** A resource whose reads throw. */
@@ -122,6 +126,11 @@ final class FakeBackend implements Backend {
 
     private final class FakeCaller implements Caller {
         private boolean isCallerClosed;
+
+        @Override
+        public Upstreams upstreams() {
+            return servers;
+        }
 
         @Override
         public void login(final String principal, final String secret, final Result<Void> result) {

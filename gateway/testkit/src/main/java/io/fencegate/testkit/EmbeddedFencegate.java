@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -34,6 +35,9 @@ import org.agrona.LangUtil;
  * <p>Thread-safe, and several can run at once. A server failure is thrown by {@link #close()} and never halts the JVM.
  */
 public final class EmbeddedFencegate implements AutoCloseable {
+    /** Gives each new instance a route, unless it is null. */
+    static volatile Function<ClientConfig, Route> routes;
+
     private static final int START_ATTEMPTS = 3;
     private static final int MEMBERS = 3;
 
@@ -41,7 +45,16 @@ public final class EmbeddedFencegate implements AutoCloseable {
     private final List<Grant> pendingFences = new ArrayList<>();
     private final Path directory;
     private final EmbeddedDeployment servers;
+    private Route route;
     private boolean isClosed;
+
+    /** Another way to the servers, with which the proxy's tests run those of the client. */
+    interface Route extends AutoCloseable {
+        String url();
+
+        @Override
+        void close();
+    }
 
     private EmbeddedFencegate(final int nodes, final int gateways, final IssuerRule issuer) throws IOException {
         directory = Files.createTempDirectory("fencegate-");
@@ -53,6 +66,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
         }
         try {
             servers.start();
+            route = routes == null ? null : routes.apply(clientConfig());
         } catch (final Throwable failure) {
             CloseHelper.quietClose(this);
             throw failure;
@@ -124,6 +138,9 @@ public final class EmbeddedFencegate implements AutoCloseable {
 
     /** {@return a connection string that uses IPC, unless the gateway is replicated; append parameters with {@code &}} */
     public String url() {
+        if (route != null) {
+            return route.url();
+        }
         final String encoded = URLEncoder.encode(directory.toString(), StandardCharsets.UTF_8);
         return ConnectionString.LOCAL + "?dir=" + encoded.replace("+", "%20").replace("%2F", "/");
     }
@@ -260,7 +277,8 @@ public final class EmbeddedFencegate implements AutoCloseable {
         }
         isClosed = true;
         try {
-            deferInterrupt(() -> CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), servers));
+            deferInterrupt(
+                    () -> CloseHelper.closeAll(() -> connections.forEach(CloseHelper::quietClose), route, servers));
         } finally {
             IoUtil.delete(directory.toFile(), true);
         }

@@ -70,6 +70,9 @@ public interface Caller {
     /** Describes a lease. The value is null if nobody holds it. */
     void holder(String name, Result<LeaseState> result);
 
+    /** Returns the servers for a relay. They outlive the caller, and have its login, but never the proxy's own. */
+    Upstreams upstreams();
+
     /**
      * Ends the calls in progress, which get no result. A plain acquire leaves the queue, or its lease is released. Appends
      * may still be stored. Leases whose tickets were reported run on.

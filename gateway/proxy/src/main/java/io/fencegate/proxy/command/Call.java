@@ -41,6 +41,11 @@ public final class Call {
         return isPlainAcquire;
     }
 
+    /** Returns whether it has succeeded in turning its connection into a relay, which then replies. */
+    public boolean startsRelay() {
+        return command == Command.RELAY && !isFailed();
+    }
+
     public boolean isDone() {
         return outcome != null;
     }

@@ -1,5 +1,6 @@
 package io.fencegate.proxy.command;
 
+import io.fencegate.client.relay.RelayProtocol;
 import java.util.Arrays;
 import java.util.List;
 
@@ -16,6 +17,7 @@ enum Command {
     LIST("FG.LIST", 0, 5, "[prefix] [AFTER name] [COUNT n]"),
     HOLDER("FG.HOLDER", 1, 1, "name"),
     CANCEL("FG.CANCEL", 3, 5, "name ID id [SERIAL n]"),
+    RELAY(RelayProtocol.COMMAND, 1, 1, "version"),
     HELLO("HELLO", 0, 6, "[2|3 [AUTH principal secret] [SETNAME name]]"),
     AUTH("AUTH", 2, 2, "principal secret"),
     PING("PING", 0, 1, "[message]"),

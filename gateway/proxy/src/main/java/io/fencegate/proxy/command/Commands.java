@@ -1,5 +1,6 @@
 package io.fencegate.proxy.command;
 
+import io.fencegate.client.relay.RelayProtocol;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
@@ -86,6 +87,7 @@ public final class Commands {
             case DELETE -> FencegateCommands.delete(session, call, arguments);
             case LIST -> FencegateCommands.list(session, call, arguments);
             case HOLDER -> FencegateCommands.holder(session, call, arguments);
+            case RELAY -> relay(call, arguments);
             case HELLO -> logins.hello(session, call, arguments);
             case AUTH -> logins.auth(session, call, arguments);
             case PING, ECHO -> RedisCommands.echo(call, arguments);
@@ -109,6 +111,14 @@ public final class Commands {
             }
             default -> throw new RefusedCommandException("ERR", "unknown command: " + SERVER);
         }
+    }
+
+    private static void relay(final Call call, final Arguments arguments) {
+        if (!arguments.accept(Integer.toString(RelayProtocol.VERSION))) {
+            throw new RefusedCommandException(
+                    "UNSUPPORTED", "this proxy relays only version " + RelayProtocol.VERSION + "; upgrade it");
+        }
+        call.reply(ReplyEncoder::ok);
     }
 
     private static RefusedCommandException noTransactions() {

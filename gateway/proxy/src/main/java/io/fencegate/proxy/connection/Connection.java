@@ -2,6 +2,7 @@ package io.fencegate.proxy.connection;
 
 import static io.fencegate.proxy.connection.ConnectionLimits.STALL_TIMEOUT_NS;
 
+import io.fencegate.client.relay.RelayProtocol;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.command.Call;
@@ -268,6 +269,10 @@ final class Connection {
     private void encodeReplies(final long nowNs) {
         for (Call call = pipeline.pollDone(); call != null; call = pipeline.pollDone()) {
             progressNs = nowNs;
+            if (call.startsRelay()) {
+                startRelay();
+                return;
+            }
             if (call.acquiredTicket() != null) {
                 undeliveredTicket = call.acquiredTicket();
             }
@@ -277,6 +282,23 @@ final class Connection {
                 stopServing(State.CLOSING);
             }
         }
+    }
+
+    /** The client must have read every reply and sent nothing more, because only frames may follow. */
+    private void startRelay() {
+        if (state != State.OPEN
+                || !writer.isEmpty()
+                || pipeline.depth() > 0
+                || reader.hasUnparsedInput()
+                || reader.isInRequest()) {
+            owner.report(ProxyCounter.PROTOCOL_ERRORS, peer, RelayProtocol.COMMAND + " was part of a pipeline");
+            close();
+            return;
+        }
+        stopServing(State.ENDED);
+        owner.countReply(false);
+        owner.relay(channel, session.caller().upstreams());
+        schedule();
     }
 
     private void encodeRefusals(final long nowNs) {

@@ -1,33 +1,27 @@
 package io.fencegate.proxy.connection;
 
 import io.fencegate.proxy.backend.Failure;
+import io.fencegate.proxy.backend.Upstreams;
 import io.fencegate.proxy.command.Commands;
+import io.fencegate.proxy.metrics.CloseReports;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.relay.Relays;
 import io.fencegate.proxy.resp.ReplyEncoder;
 import io.fencegate.proxy.tls.TlsServer;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.DecoderException;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** All connections of a proxy: admits them, gives them turns, and enforces the limits that they share. */
 public final class Connections {
-    private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
-    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final Failure OVERLOADED = new Failure(
             "OVERLOADED",
             "the proxy has no memory left for requests and replies, so the connection is closed;"
@@ -36,17 +30,17 @@ public final class Connections {
     private final Set<Connection> all = new LinkedHashSet<>();
     private final Set<Connection> refused = new HashSet<>();
     private final ArrayDeque<Connection> scheduled = new ArrayDeque<>();
-    private final Map<ProxyCounter, Long> loggedNs = new EnumMap<>(ProxyCounter.class);
     private final ReplyEncoder encoder = new ReplyEncoder();
     private final ConnectionLimits limits;
     private final Commands commands;
     private final TlsServer tls;
     private final ProxyCounters counters;
+    private final CloseReports reports;
+    private final Relays relays;
     private final NanoClock clock;
     private volatile Channel listener;
     private boolean isDraining;
     private long memory;
-    private Error fatal;
 
     /** {@code tls} is null for plain text. Only the event loop calls the methods, except for {@link #listen}. */
     public Connections(
@@ -54,7 +48,11 @@ public final class Connections {
             final Commands commands,
             final TlsServer tls,
             final ProxyCounters counters,
+            final CloseReports reports,
+            final Relays relays,
             final NanoClock clock) {
+        this.reports = reports;
+        this.relays = relays;
         this.limits = limits;
         this.commands = commands;
         this.tls = tls;
@@ -70,9 +68,7 @@ public final class Connections {
 
     /** Gives one turn to each connection that has work, and returns their number. */
     public int doWork() {
-        if (fatal != null) {
-            throw fatal;
-        }
+        reports.throwIfFatal();
         final int turns = scheduled.size();
         for (int i = 0; i < turns; i++) {
             final Connection connection = scheduled.remove();
@@ -158,39 +154,24 @@ public final class Connections {
         }
     }
 
-    /** Counts why a connection is closed, and logs it unless the same kind of event was logged recently. */
     void report(final ProxyCounter event, final InetSocketAddress peer, final String reason) {
-        counters.increment(event);
-        final long nowNs = nowNs();
-        final Long lastNs = loggedNs.get(event);
-        if (lastNs == null || nowNs - lastNs >= LOG_INTERVAL_NS) {
-            loggedNs.put(event, nowNs);
-            // Not a warning, because those are written synchronously.
-            LOG.info(
-                    "closing a connection: {}: peer={} counter={} count={}",
-                    reason,
-                    peer,
-                    event.metricName(),
-                    counters.get(event));
-        }
+        reports.report(event, peer, reason);
     }
 
     /** Closes one connection. An {@link Error} also stops the proxy, in its next duty cycle. */
     void onException(final Connection connection, final Throwable failure) {
-        final Throwable cause =
-                failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof Error error) {
-            fatal = error;
-        } else if (!(cause instanceof IOException)) {
-            // The message is left out, because it may quote a request.
-            final StackTraceElement[] stack = cause.getStackTrace();
-            final String place = stack.length == 0 ? "" : " at " + stack[0];
-            report(
-                    ProxyCounter.CONNECTIONS_FAILED,
-                    connection.peer(),
-                    cause.getClass().getName() + place);
-        }
+        reports.onException(connection.peer(), failure);
         connection.close();
+    }
+
+    /** Passes the socket of a connection that has ended to the relays. */
+    void relay(final SocketChannel channel, final Upstreams servers) {
+        channel.pipeline().remove(ConnectionAdapter.class);
+        if (isDraining) {
+            channel.close();
+        } else {
+            relays.accept(channel, servers);
+        }
     }
 
     private void onAccepted(final SocketChannel channel) {

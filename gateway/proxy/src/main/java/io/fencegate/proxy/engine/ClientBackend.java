@@ -5,8 +5,10 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.login.Login;
 import io.fencegate.proxy.backend.Backend;
 import io.fencegate.proxy.backend.Caller;
+import io.fencegate.proxy.backend.Upstreams;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.upstream.Servers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,15 +33,17 @@ public final class ClientBackend implements Backend {
     private final Session own;
     private final Logins logins;
     private final ServerMonitor monitor;
+    private final Servers servers;
     private boolean isStarted;
     private boolean isClosed;
 
     private ClientBackend(final ClientConfig config, final BackendLimits limits) {
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
-        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)), login.principal());
+        own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)), login);
         logins = new Logins(context, config, workers);
         monitor = new ServerMonitor(own.client);
+        servers = new Servers(config);
     }
 
     /**
@@ -79,15 +83,20 @@ public final class ClientBackend implements Backend {
 
     @Override
     public Caller newCaller() {
-        final ClientCaller caller = new ClientCaller(own, logins, callers::remove);
+        final ClientCaller caller = new ClientCaller(own, logins, this::upstreamsOf, callers::remove);
         callers.add(caller);
         return caller;
+    }
+
+    /** A relay can send any message, such as an operator's, so it never gets the proxy's own login. */
+    private Upstreams upstreamsOf(final Session session) {
+        return servers.of(session == own ? Login.NONE : session.login);
     }
 
     @Override
     public int doWork(final long nowNs) {
         monitor.poll(nowNs);
-        return own.poll(nowNs) + logins.poll(nowNs) + context.runTasks();
+        return own.poll(nowNs) + logins.poll(nowNs) + servers.poll() + context.runTasks();
     }
 
     @Override
@@ -149,7 +158,7 @@ public final class ClientBackend implements Backend {
             List.copyOf(callers).forEach(ClientCaller::close);
             runWhile(() -> context.calls > 0, CLOSE_TIMEOUT_NS);
         } finally {
-            CloseHelper.closeAll(logins, own.client, workers);
+            CloseHelper.closeAll(servers, logins, own.client, workers);
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }

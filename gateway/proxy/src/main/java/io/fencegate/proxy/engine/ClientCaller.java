@@ -24,16 +24,24 @@ import io.fencegate.proxy.backend.Renewed;
 import io.fencegate.proxy.backend.RequestId;
 import io.fencegate.proxy.backend.Result;
 import io.fencegate.proxy.backend.StoredRecord;
+import io.fencegate.proxy.backend.Upstreams;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The calls of one connection: validates their arguments, and starts them in its principal's session. */
 final class ClientCaller implements Caller {
     private final Scope scope;
     private final Logins logins;
+    private final Function<Session, Upstreams> servers;
     private final Consumer<ClientCaller> onClosed;
 
-    ClientCaller(final Session session, final Logins logins, final Consumer<ClientCaller> onClosed) {
+    ClientCaller(
+            final Session session,
+            final Logins logins,
+            final Function<Session, Upstreams> servers,
+            final Consumer<ClientCaller> onClosed) {
+        this.servers = servers;
         this.scope = new Scope(session);
         this.logins = logins;
         this.onClosed = onClosed;
@@ -265,6 +273,11 @@ final class ClientCaller implements Caller {
             result.onFailure(new Failure(Failures.BAD_TICKET, "Invalid ticket (" + invalid.getMessage() + ")."));
             return null;
         }
+    }
+
+    @Override
+    public Upstreams upstreams() {
+        return servers.apply(scope.session);
     }
 
     @Override

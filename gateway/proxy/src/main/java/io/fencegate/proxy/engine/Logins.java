@@ -187,7 +187,7 @@ final class Logins implements AutoCloseable {
             workers.closeLater(client);
             return Failures.overloaded("Too many principals are logged in: max=" + sessionsMax);
         }
-        account.session = new Session(context, client, account.login.principal());
+        account.session = new Session(context, client, account.login);
         return null;
     }
 

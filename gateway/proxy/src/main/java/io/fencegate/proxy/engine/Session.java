@@ -2,6 +2,7 @@ package io.fencegate.proxy.engine;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.login.Login;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.core.access.Principal;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class Session {
     final FencegateClient client;
     final SequencerLink sequencer;
     final ClientThread thread;
+    final Login login;
     final Principal principal;
     final ClientQuota quota;
     final OutsideReleases outsideReleases;
@@ -42,10 +44,11 @@ final class Session {
     private long usedNs;
     private long pollDueNs;
 
-    Session(final BackendContext context, final FencegateClient client, final Principal principal) {
+    Session(final BackendContext context, final FencegateClient client, final Login login) {
         this.context = context;
         this.client = client;
-        this.principal = principal;
+        this.login = login;
+        principal = login.principal();
         sequencer = client.leaseCalls().link();
         sequencer.engine().window(ACQUIRES_IN_FLIGHT_MAX);
         thread = client.gatewayLinks().get(0).thread();

@@ -27,7 +27,9 @@ public enum ProxyCounter {
     APPEND_BYTES(true, "Memory of the appends in progress."),
     APPEND_BYTES_MAX(true, "Limit on the memory of the appends in progress."),
     READ_BYTES(true, "Memory of the reads and lists in progress."),
-    READ_BYTES_MAX(true, "Limit on the memory of the reads and lists in progress.");
+    READ_BYTES_MAX(true, "Limit on the memory of the reads and lists in progress."),
+    JAVA_CLIENTS(true, "Java clients whose messages the proxy relays."),
+    JAVA_CLIENTS_MAX(true, "Maximum number of Java clients.");
 
     private final boolean isGauge;
     private final String help;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A connection that is created before its servers run. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
+@Tag("aeron")
 class BackgroundConnectTest {
     @Test
     void everyCallReportsAnOutageWhileNoServerIsFound(@TempDir final Path empty) {

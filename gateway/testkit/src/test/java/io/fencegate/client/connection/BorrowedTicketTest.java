@@ -9,9 +9,11 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.testkit.EmbeddedFencegate;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The owner of a ticket never shares the grant of another process that heals it. */
+@Tag("aeron")
 class BorrowedTicketTest {
     private static final Duration TTL = Duration.ofMinutes(10);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Locks from a lock service that issues the tokens which the test gives it. */
 @Tag("system")
+@Tag("aeron")
 class ExternalLockTest {
     private final BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
     private final AtomicInteger open = new AtomicInteger();

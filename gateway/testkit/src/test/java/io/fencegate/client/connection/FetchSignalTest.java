@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A follower's sleeps here outlast the test's timeout, so one lost wake-up fails it. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
+@Tag("aeron")
 class FetchSignalTest {
     private static final long FOREVER_MS = 3_600_000;
     private static final int RECORDS = 50;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A connection in an application that starts early, fills its heap or is unloaded. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
+@Tag("aeron")
 class HostProcessTest {
     @TempDir
     Path directory;

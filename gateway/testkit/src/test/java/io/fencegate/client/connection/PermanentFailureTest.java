@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A connection that can never work names the cause, and one whose cause may pass keeps trying. */
 @Tag("system")
 @ExtendWith(FencegateExtension.class)
+@Tag("aeron")
 class PermanentFailureTest {
     @ParameterizedTest
     @CsvSource({

@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A {@link FencedWriter} does not go on, or end, as if a write had not failed. */
 @ExtendWith(FencegateExtension.class)
+@Tag("aeron")
 class PolledWriteFailureTest {
     private static final UnsafeBuffer RECORD = new UnsafeBuffer(bytes("a"));
 

@@ -86,6 +86,7 @@ class ScheduledJobTest {
             final FencedMutex other = servers.connect().mutex("fenced");
             final HeldLock job = own.acquire();
             servers.restartGateway(job.token() + 1);
+            Await.until(() -> !job.isHeld());
             assertThrows(LockLostException.class, () -> job.write(bytes(1)));
 
             assertEquals(Optional.empty(), other.tryAcquire(BRIEF));
@@ -112,6 +113,7 @@ class ScheduledJobTest {
 
     /** The connection cannot find the servers, so its acquires are delayed by far more than their minimum. */
     @Test
+    @Tag("aeron")
     void aDelayedTickRunsUnlessAnotherHostHasRunIt(
             final EmbeddedFencegate servers, final FencegateConnection other, @TempDir final Path directory)
             throws Exception {

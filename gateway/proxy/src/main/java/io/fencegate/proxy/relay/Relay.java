@@ -1,0 +1,172 @@
+package io.fencegate.proxy.relay;
+
+import io.fencegate.client.relay.FrameQueue;
+import io.fencegate.client.relay.FramingException;
+import io.fencegate.client.relay.RelayProtocol;
+import io.fencegate.client.relay.StreamKind;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.WireTemplates;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
+import io.fencegate.proxy.backend.Upstreams;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** The streams of one Java client, between its input and its output. It uses no socket and no clock. */
+final class Relay {
+    /** With this much unsent output, no upstream is read. */
+    static final int OUTPUT_LENGTH_FULL = 64 * 1024;
+
+    /** The limit on the queued requests of all streams. Beyond it the longest queue's is closed, and the client sends again. */
+    static final int QUEUED_LENGTH_MAX = 512 * 1024;
+
+    /** Only a client that provokes replies without reading them gets there. */
+    static final int OUTPUT_LENGTH_MAX = 512 * 1024;
+
+    /** Of each kind. A client has one, and one more for each search for the leader. */
+    static final int STREAMS_PER_GATEWAY_MAX = 4;
+
+    private static final StreamKind[] KINDS = StreamKind.values();
+
+    final FrameQueue input = new FrameQueue();
+    final FrameQueue output = new FrameQueue();
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final List<RelayedStream> streams = new ArrayList<>();
+    private final Upstreams servers;
+
+    /** The index of the stream that is polled first. It rotates, so that a busy one cannot take all the room. */
+    private int first;
+
+    Relay(final Upstreams servers) {
+        this.servers = servers;
+    }
+
+    /** Handles the complete frames of the input. Returns whether a server is likely to respond soon. */
+    boolean onInput() throws FramingException {
+        boolean expectsResponse = false;
+        for (; input.hasFrame(); input.remove()) {
+            expectsResponse |= onFrame(find(input.streamId()));
+            if (output.length() > OUTPUT_LENGTH_MAX) {
+                throw new FramingException("the client does not read");
+            }
+        }
+        return expectsResponse;
+    }
+
+    /** The stream is null if a frame has crossed the proxy's close. */
+    private boolean onFrame(final RelayedStream stream) throws FramingException {
+        switch (input.type()) {
+            case RelayProtocol.OPEN -> open(stream);
+            case RelayProtocol.MESSAGE -> {
+                if (stream != null) {
+                    pass(stream);
+                }
+                return !isKeepAlive();
+            }
+            case RelayProtocol.CREDIT -> {
+                if (stream != null) {
+                    stream.onCredit(input.bodyInt(0));
+                }
+            }
+            case RelayProtocol.CLOSE -> {
+                if (streams.remove(stream)) {
+                    stream.close();
+                }
+                return false;
+            }
+            case RelayProtocol.HEARTBEAT -> {
+                return false;
+            }
+            default -> throw new FramingException("type=" + input.type());
+        }
+        return true;
+    }
+
+    private void open(final RelayedStream existing) throws FramingException {
+        final int kind = input.bodyInt(0);
+        final int partition = input.bodyInt(1);
+        final int member = input.bodyInt(2);
+        final List<Integer> counts = servers.memberCounts();
+        if (existing != null
+                || !isIndex(kind, KINDS.length)
+                || !isIndex(partition, counts.size())
+                || !isIndex(member, counts.get(partition))) {
+            throw new FramingException("cannot open stream=" + input.streamId() + " kind=" + kind + " partition="
+                    + partition + " member=" + member);
+        }
+        final RelayedStream.Target target = KINDS[kind] == StreamKind.SEQUENCER
+                ? new RelayedStream.Target(StreamKind.SEQUENCER, 0, 0)
+                : new RelayedStream.Target(KINDS[kind], partition, member);
+        final long alike =
+                streams.stream().filter(stream -> stream.target.equals(target)).count();
+        final int alikeMax = target.kind() == StreamKind.SEQUENCER ? 1 : STREAMS_PER_GATEWAY_MAX;
+        if (streams.size() < RelayProtocol.STREAMS_MAX && alike < alikeMax) {
+            streams.add(new RelayedStream(input.streamId(), output, servers, target));
+        } else {
+            RelayedStream.addClose(
+                    output, input.streamId(), null, "refused=stream open=" + streams.size() + " toThatServer=" + alike);
+        }
+    }
+
+    private static boolean isIndex(final int index, final int count) {
+        return index >= 0 && index < count;
+    }
+
+    private void pass(final RelayedStream stream) throws FramingException {
+        stream.onRequest(input);
+        if (stream.queuedLength() > 0 && queuedLength() > QUEUED_LENGTH_MAX) {
+            final RelayedStream longest =
+                    Collections.max(streams, Comparator.comparingInt(RelayedStream::queuedLength));
+            longest.onEnded(null, "refused=request queuedBytesMax=" + QUEUED_LENGTH_MAX);
+            streams.remove(longest);
+            longest.close();
+        }
+    }
+
+    private boolean isKeepAlive() {
+        return input.bodyLength() >= WireLimits.HEADER_LENGTH
+                && header.wrap(input.buffer(), input.bodyOffset()).templateId() == WireTemplates.KEEP_ALIVE;
+    }
+
+    private RelayedStream find(final int id) {
+        for (int i = 0; i < streams.size(); i++) {
+            if (streams.get(i).id == id) {
+                return streams.get(i);
+            }
+        }
+        return null;
+    }
+
+    int queuedLength() {
+        int length = 0;
+        for (int i = 0; i < streams.size(); i++) {
+            length += streams.get(i).queuedLength();
+        }
+        return length;
+    }
+
+    /** Polls each stream, and returns the work count. */
+    int poll(final long nowNs) {
+        int workCount = 0;
+        boolean hasEnded = false;
+        final int count = streams.size();
+        first = first + 1 < count ? first + 1 : 0;
+        for (int i = 0; i < count; i++) {
+            final RelayedStream stream = streams.get((first + i) % count);
+            workCount += stream.poll(nowNs, output.length() < OUTPUT_LENGTH_FULL);
+            hasEnded |= stream.isEnded();
+        }
+        if (hasEnded) {
+            streams.stream().filter(RelayedStream::isEnded).forEach(RelayedStream::close);
+            streams.removeIf(RelayedStream::isEnded);
+        }
+        return workCount;
+    }
+
+    void close() {
+        streams.forEach(RelayedStream::close);
+        streams.clear();
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: carries the messages of Java clients between their sockets and the servers. */
+package io.fencegate.proxy.relay;

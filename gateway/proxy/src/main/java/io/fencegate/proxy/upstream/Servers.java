@@ -1,0 +1,75 @@
+package io.fencegate.proxy.upstream;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.StreamKind;
+import io.fencegate.proxy.backend.Upstream;
+import io.fencegate.proxy.backend.Upstreams;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The servers in a proxy's settings, and the Aeron client that all upstreams share. Only the event loop uses it. */
+public final class Servers implements AutoCloseable {
+    private final ClientThread thread = new ClientThread();
+    private final ConnectQueue sequencerQueue = new ConnectQueue();
+    private final Map<GatewayPlace, ConnectQueue> gatewayQueues = new IdentityHashMap<>();
+    private final ClientConfig config;
+    private final AeronLink link;
+
+    /** The members of each partition, without credentials, because a client logs in to a gateway by itself. */
+    private final List<List<GatewayPlace>> gateways;
+
+    private final List<Integer> memberCounts;
+
+    /** Connects to the media driver only when the first upstream needs it. */
+    public Servers(final ClientConfig config) {
+        this.config = config;
+        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
+        gateways = GatewayPlace.partitions(config.gatewayChannel()).stream()
+                .map(GatewayPlace::of)
+                .map(gateway -> gateway.members().isEmpty() ? List.of(gateway) : gateway.members())
+                .toList();
+        memberCounts = gateways.stream().map(List::size).toList();
+    }
+
+    /** Returns the servers of a client with a login. */
+    public Upstreams of(final Login login) {
+        return new Upstreams() {
+            @Override
+            public List<Integer> memberCounts() {
+                return memberCounts;
+            }
+
+            @Override
+            public Upstream open(
+                    final StreamKind kind, final int partition, final int member, final Upstream.Listener listener) {
+                // It stays entered, and each duty cycle reports that it is between two uses of Aeron's buffers.
+                thread.enter();
+                if (kind == StreamKind.SEQUENCER) {
+                    return sequencerQueue.add(own -> new SequencerUpstream(link, config, login, own), listener);
+                }
+                final GatewayPlace gateway = gateways.get(partition).get(member);
+                return gatewayQueues
+                        .computeIfAbsent(gateway, any -> new ConnectQueue())
+                        .add(own -> new GatewayUpstream(link, gateway, kind, own), listener);
+            }
+        };
+    }
+
+    /** Must be called in each duty cycle, outside any upstream's method. Returns the work count. */
+    public int poll() {
+        thread.onQuiescent();
+        return link.poll();
+    }
+
+    /** Call it after all upstreams are closed. */
+    @Override
+    public void close() {
+        thread.exit(true);
+        link.close();
+    }
+}
