@@ -134,6 +134,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "A proxy uses 80 % of proxy.connections."}
+      - alert: FencegateProxyJavaClientsNearLimit
+        expr: fencegate_proxy_java_clients >= 0.8 * (fencegate_proxy_java_clients_max > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A proxy uses 80 % of proxy.java.clients."}
       - alert: FencegateProxyNearLimit
         expr: >-
           fencegate_proxy_principals >= 0.8 * (fencegate_proxy_principals_max > 0)

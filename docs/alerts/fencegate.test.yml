@@ -279,6 +279,17 @@ tests:
           - {labels: 'ALERTS{alertname="FencegateProxyConnectionsNearLimit",alertstate="firing",instance="proxy_connections",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
+      - {series: 'fencegate_proxy_java_clients{instance="proxy_java_clients"}', values: 80x30}
+      - {series: 'fencegate_proxy_java_clients_max{instance="proxy_java_clients"}', values: 100x30}
+      - {series: 'fencegate_proxy_java_clients{instance="proxy_java_clients-fine"}', values: 79x30}
+      - {series: 'fencegate_proxy_java_clients_max{instance="proxy_java_clients-fine"}', values: 100x30}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FencegateProxyJavaClientsNearLimit",alertstate="firing",instance="proxy_java_clients",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
       - {series: 'fencegate_proxy_principals{instance="proxy_principals"}', values: 80x30}
       - {series: 'fencegate_proxy_principals_max{instance="proxy_principals"}', values: 100x30}
       - {series: 'fencegate_proxy_principals{instance="proxy_principals-fine"}', values: 79x30}

@@ -102,6 +102,7 @@ class ProxyTest {
                 assertTrue(ready != null && ready.startsWith("READY role=proxy proxy.listen=127.0.0.1:"), proxy.err());
                 port = Integer.parseInt(ready.substring(ready.lastIndexOf(':') + 1));
                 ticket = useAsAlice(port, secret, "--credentials=" + login);
+                useTheCliThrough("fencegate+tcp://127.0.0.1:" + port, "--credentials=" + login);
                 assertMonitored(port);
                 assertFalse(Files.readString(classLog()).contains("io.netty."), "up loads Netty without a proxy");
                 up.terminate();
@@ -119,6 +120,27 @@ class ProxyTest {
             assertFalse(proxy.err().contains(ticket), proxy.err());
             assertFalse(Files.exists(system().resolve("proxy0.counters"), LinkOption.NOFOLLOW_LINKS));
         }
+    }
+
+    private static void useTheCliThrough(final String url, final String login) {
+        final Map<String, String> environment = Map.of("FENCEGATE_URL", url);
+        final InProcess anonymous = InProcess.run(environment, "", "acquire", "a/cli");
+        assertTrue(anonymous.err().contains("LOGIN_REQUIRED"), anonymous.err());
+        assertEquals(2, InProcess.run(environment, "", "status").exitCode());
+
+        final String ticket = InProcess.run(environment, "", "acquire", "a/cli", "--ttl=10m", login)
+                .out()
+                .strip();
+        final InProcess written = InProcess.run(environment, "x\ny\n", "write", "a/cli", "--ticket", ticket, login);
+        assertEquals(0, written.exitCode(), written.err());
+        assertEquals(
+                "y",
+                InProcess.run(environment, "", "read", "a/cli", login).out().strip());
+        assertEquals(
+                "x\ny\n",
+                InProcess.run(environment, "", "read", "a/cli", "--all", login).out());
+        assertTrue(InProcess.run(environment, "", "list", login).out().contains("a/cli"));
+        assertEquals(0, InProcess.run(environment, "", "release", ticket, login).exitCode());
     }
 
     /** Returns a ticket whose resource has two records. */

@@ -27,7 +27,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String JSON_OPTION = "--json";
-    private static final Pattern URL_LOGIN = Pattern.compile("(fencegate://[^:@\\s]*:)\\S*@");
+    private static final Pattern URL_LOGIN = Pattern.compile("(fencegate(?:\\+\\w+)?://[^:@\\s]*:)\\S*@");
 
     private final Terminal terminal;
 

@@ -2,6 +2,7 @@ package io.fencegate.app.proxy;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
+import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.proxy.ProxyConfig;
@@ -18,25 +19,35 @@ public final class ProxySettings {
     /** File descriptors that a proxy leaves to the servers in its process. */
     private static final long FILES_OF_SERVERS = 2048;
 
+    /** Its sockets, and the wake-ups of its connections at the proxy and at the servers in its process. */
+    private static final long FILES_OF_JAVA_CLIENT = 20;
+
     private static final Pattern FILE_LIMIT = Pattern.compile("Max open files\\s+(\\d{1,18})");
 
     private ProxySettings() {}
 
-    /** Lowers {@code proxy.connections}, with a warning, if that many would leave the servers too few file descriptors. */
+    /** Lowers the limits on clients, with a warning, if that many would leave the servers too few file descriptors. */
     static Configuration withinFileLimit(final Configuration configuration) {
         final Matcher found =
                 FILE_LIMIT.matcher(new LinuxHost().text("/proc/self/limits").orElse(""));
         final long limit = found.find() ? Long.parseLong(found.group(1)) : Long.MAX_VALUE;
-        final long connections = Math.max(limit / 2, limit - FILES_OF_SERVERS);
-        if (connections >= configuration.get(Settings.PROXY_CONNECTIONS)) {
+        final long files = Math.max(limit / 2, limit - FILES_OF_SERVERS);
+        final Configuration fewer =
+                lower(configuration, Settings.PROXY_JAVA_CLIENTS, files / 2 / FILES_OF_JAVA_CLIENT, limit);
+        final long left = files - fewer.get(Settings.PROXY_JAVA_CLIENTS) * FILES_OF_JAVA_CLIENT;
+        return lower(fewer, Settings.PROXY_CONNECTIONS, left, limit);
+    }
+
+    private static Configuration lower(
+            final Configuration configuration, final Setting<Integer> setting, final long max, final long fileLimit) {
+        if (max >= configuration.get(setting)) {
             return configuration;
         }
         ServerLog.writeLater(
                 Level.WARN,
-                "the limit of open files lowers proxy.connections: limit=" + limit + " connections=" + connections
+                "the limit of open files lowers " + setting.name() + " to " + max + ": limit=" + fileLimit
                         + "; raise it with ulimit -n or LimitNOFILE=");
-        return configuration.with(
-                Map.of(Settings.PROXY_CONNECTIONS, Long.toString(connections)), "the limit of open files");
+        return configuration.with(Map.of(setting, Long.toString(max)), "the limit of open files");
     }
 
     /**
@@ -93,7 +104,8 @@ public final class ProxySettings {
                     configuration.get(Settings.PROXY_LOGIN_REQUIRED),
                     configuration.get(Settings.PROXY_INSECURE),
                     configuration.get(Settings.PROXY_CONNECTIONS),
-                    Duration.ofMillis(configuration.get(Settings.PROXY_IDLE_TIMEOUT)));
+                    Duration.ofMillis(configuration.get(Settings.PROXY_IDLE_TIMEOUT)),
+                    configuration.get(Settings.PROXY_JAVA_CLIENTS));
         } catch (final IllegalArgumentException invalid) {
             throw new ConfigurationException(invalid.getMessage());
         }

@@ -43,14 +43,18 @@ public final class ProxyTarget {
 
     /** Returns servers that share no media driver with their clients, and launches one for the proxy. */
     public static ProxyTarget withOwnDriver(
-            final ServerEndpoints endpoints, final Configuration configuration, final Components components) {
+            final ServerEndpoints endpoints,
+            final Configuration configuration,
+            final Path directory,
+            final Components components) {
         final Map<String, String> values = Map.copyOf(endpoints.values());
-        return withOwnDriver(() -> values, configuration, components);
+        return withOwnDriver(() -> values, configuration, directory, components);
     }
 
     private static ProxyTarget withOwnDriver(
             final Supplier<Map<String, String>> servers,
             final Configuration configuration,
+            final Path directory,
             final Components components) {
         final Map<String, String> own = new HashMap<>();
         return new ProxyTarget(() -> {
@@ -60,7 +64,8 @@ public final class ProxyTarget {
                         Settings.CLIENT_AERON_DIRECTORY.name(),
                         name -> own.computeIfAbsent(
                                 name,
-                                same -> launchDriver(configuration, components).toString()));
+                                same -> launchDriver(configuration, directory, components)
+                                        .toString()));
             }
             return values;
         });
@@ -79,7 +84,7 @@ public final class ProxyTarget {
         final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
         if (!hasSequencer && gateway.isEmpty()) {
             return withOwnDriver(
-                    () -> readEndpoints(DataDirectory.endpointsFile(directory)), configuration, components);
+                    () -> readEndpoints(DataDirectory.endpointsFile(directory)), configuration, directory, components);
         }
         if (!hasSequencer || gateway.isEmpty()) {
             throw new ConfigurationException("the proxy needs a sequencer and a gateway: set both"
@@ -89,7 +94,7 @@ public final class ProxyTarget {
                 .get(Settings.CLIENT_AERON_DIRECTORY)
                 .orElseGet(() -> gateway.startsWith("aeron:ipc")
                         ? Drivers.directory(configuration, directory)
-                        : launchDriver(configuration, components));
+                        : launchDriver(configuration, directory, components));
         return of(new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, driver.toString()));
     }
 
@@ -105,9 +110,10 @@ public final class ProxyTarget {
         return addresses;
     }
 
-    private static Path launchDriver(final Configuration configuration, final Components components) {
-        final Path driver =
-                Path.of(components.add(Drivers.launchEmbedded(configuration)).aeronDirectoryName());
+    private static Path launchDriver(
+            final Configuration configuration, final Path directory, final Components components) {
+        final Path driver = Path.of(
+                components.add(Drivers.launchForProxy(configuration, directory)).aeronDirectoryName());
         DriverFiles.watchOwn(driver, components);
         return driver;
     }

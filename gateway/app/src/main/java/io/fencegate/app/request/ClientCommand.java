@@ -25,6 +25,8 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.ProxyAddresses;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
@@ -114,12 +116,20 @@ public abstract class ClientCommand implements Callable<Integer> {
      */
     protected final <T> T withClient(final Configuration settings, final Function<FencegateClient, T> action) {
         configuration = target == Target.SEQUENCER ? settings : options.withGateways(settings);
+        final Optional<ProxyAddresses> proxies = options.proxies(configuration);
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
-        requireEndpoints();
-        progress = Progress.start(terminal, waitingFor());
-        try (MediaDriver driver = aeronDirectory.isPresent() ? null : Drivers.launchEmbedded(configuration);
-                FencegateClient client = FencegateClient.connect(clientConfig(
-                        aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
+        if (proxies.isEmpty()) {
+            requireEndpoints();
+        }
+        progress = Progress.start(
+                terminal, proxies.map(url -> "waiting for " + url).orElseGet(this::waitingFor));
+        try (MediaDriver driver = proxies.isPresent() || aeronDirectory.isPresent()
+                        ? null
+                        : Drivers.launchEmbedded(configuration);
+                FencegateClient client = proxies.isPresent()
+                        ? connectThrough(proxies.get())
+                        : FencegateClient.connect(clientConfig(
+                                aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
             return action.apply(client);
         } catch (final WriteUnansweredException inDoubt) {
             // Takes precedence over an unknown host, because the record may have been accepted.
@@ -254,12 +264,14 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** Returns whether a gateway is configured. */
     protected final boolean hasGateway() {
         return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty()
-                || options.discoversGateways(configuration);
+                || options.discoversGateways(configuration)
+                || options.proxies(configuration).isPresent();
     }
 
     /** Returns whether a sequencer is configured. */
     protected final boolean hasSequencer() {
-        return !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
+        return !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                || options.proxies(configuration).isPresent();
     }
 
     /** Returns how long the command waits for a response. */
@@ -304,6 +316,16 @@ public abstract class ClientCommand implements Callable<Integer> {
         return target == Target.GATEWAY
                 ? "waiting for the gateway: channel=" + configuration.get(Settings.CLIENT_GATEWAY_CHANNEL)
                 : "waiting for the sequencer: endpoints=" + configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+    }
+
+    private FencegateClient connectThrough(final ProxyAddresses proxies) {
+        try {
+            proxies.checkFiles();
+        } catch (final IllegalArgumentException unusable) {
+            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
+        }
+        final ClientConfig config = clientConfig("");
+        return FencegateClient.through(config, new RelayLink(proxies, login()).await(timeoutNs()));
     }
 
     private ClientConfig clientConfig(final String aeronDirectoryName) {

@@ -13,6 +13,7 @@ import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.ProxyAddresses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,8 +42,8 @@ public final class ClientOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description =
-                    "Connection string, such as fencegate://a,b,c?gateway=auto. Default: $FENCEGATE_URL, else the local 'fencegate up'.")
+            description = "Connection string, such as fencegate://a,b,c?gateway=auto or fencegate+tls://proxy."
+                    + " Default: $FENCEGATE_URL, else the local 'fencegate up'.")
     private String urlText;
 
     @Option(names = "--sequencer", paramLabel = "ENDPOINTS", description = "The sequencer's nodes: 0=host:port,…")
@@ -103,6 +104,20 @@ public final class ClientOptions {
         put(flags, Settings.CLIENT_CREDENTIALS_FILE, credentials);
         put(flags, Settings.CLIENT_TIMEOUT, timeout);
         return configuration.read(terminal, defaults, flags);
+    }
+
+    /** Returns the URL's proxies, unless something of a higher rank names a server. */
+    public Optional<ProxyAddresses> proxies(final Configuration settings) {
+        if (url.proxies().isPresent()
+                && hasUrlFlag()
+                && (sequencer != null || gateway != null || aeronDirectory != null)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--url names proxies, so --sequencer, --gateway and --aeron-dir do not apply");
+        }
+        final boolean isNamed =
+                !settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                        || !settings.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        return url.proxies().filter(given -> hasUrlFlag() || !isNamed);
     }
 
     /** Returns whether the gateways are to be discovered: the URL says so, and nothing of a higher rank names them. */

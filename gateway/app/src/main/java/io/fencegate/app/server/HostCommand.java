@@ -120,7 +120,9 @@ public final class HostCommand extends ServerCommand {
         }
         final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.besideServers(configuration)
                 .map(server -> servers -> server.launch(
-                        ProxyTarget.withOwnDriver(servers, configuration, components), directory, components));
+                        ProxyTarget.withOwnDriver(servers, configuration, directory, components),
+                        directory,
+                        components));
         return new Deployment(configuration, directory, terminal(), components)
                 .startHost(node, checkWait.duration(), proxy);
     }

@@ -53,7 +53,12 @@ public final class DeploymentStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Configuration configuration = ClientSettings.withMembersAsEndpoints(options.read(terminal));
+        final Configuration given = options.read(terminal);
+        if (options.proxies(given).isPresent()) {
+            throw new CommandException(
+                    ExitCode.USAGE, "status asks each server itself, and not a proxy; pass --url fencegate://HOSTS");
+        }
+        final Configuration configuration = ClientSettings.withMembersAsEndpoints(given);
         if (options.printOnly()) {
             ConfigurationOptions.print(configuration, terminal, output.json());
             return ExitCode.DONE.code();

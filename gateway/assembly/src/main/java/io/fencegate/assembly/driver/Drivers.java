@@ -97,7 +97,27 @@ public final class Drivers {
      * @throws CommandException USAGE if there is no space
      */
     public static MediaDriver launchEmbedded(final Configuration configuration) {
-        final MediaDriver.Context context = SharedMemory.of(configuration).command();
+        return launchUntilExit(SharedMemory.of(configuration).command());
+    }
+
+    /**
+     * Like {@link #launchEmbedded(Configuration)}, for a proxy, whose Java clients each have buffers in it.
+     *
+     * @param directory the data directory
+     */
+    public static MediaDriver launchForProxy(final Configuration configuration, final Path directory) {
+        final SharedMemory memory = SharedMemory.of(configuration);
+        final MediaDriver.Context context = memory.command(configuration.get(Settings.PROXY_JAVA_CLIENTS));
+        final DriverLogs logs = DriverLogs.install(
+                context,
+                Optional.empty(),
+                Optional.of(memory.proxyOverflow(directory, Path.of(context.aeronDirectoryName()))));
+        final MediaDriver driver = launchUntilExit(context);
+        logs.onLaunched();
+        return driver;
+    }
+
+    private static MediaDriver launchUntilExit(final MediaDriver.Context context) {
         final Path aeronDirectory = Path.of(context.aeronDirectoryName());
         Runtime.getRuntime()
                 .addShutdownHook(

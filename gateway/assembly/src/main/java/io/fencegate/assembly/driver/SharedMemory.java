@@ -9,6 +9,7 @@ import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.transport.driver.DriverLogs;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,11 +18,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * The shared-memory directory in which media drivers keep their buffers. Each driver has a subdirectory, whose name
@@ -47,6 +52,9 @@ public final class SharedMemory {
      * A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients.
      */
     private static final long SMALL_LENGTH = 256 * MIB;
+
+    /** A Java client that looks for the leaders has up to nine connections, each with about 14 counters. */
+    private static final int JAVA_CLIENT_COUNTERS_LENGTH = 128 * CountersReader.COUNTER_LENGTH;
 
     private final Path parent;
 
@@ -119,9 +127,27 @@ public final class SharedMemory {
     /** Returns where a driver puts log buffers once it has mapped half of the shared memory, if that is small. */
     Optional<DriverLogs.Overflow> driverOverflow(final Path directory) {
         final Path logs = overflow(DataDirectory.sequencer(directory)).resolve("driver");
-        return isSmall(parent)
-                ? Optional.of(new DriverLogs.Overflow(logs, parent.toFile().getTotalSpace() / 2, SharedMemory::protect))
-                : Optional.empty();
+        return isSmall(parent) ? Optional.of(overflow(logs, 2)) : Optional.empty();
+    }
+
+    /**
+     * Returns where a proxy's driver puts log buffers once it has mapped a quarter of the shared memory. It removes those
+     * of drivers that are gone.
+     */
+    DriverLogs.Overflow proxyOverflow(final Path directory, final Path aeronDirectory) {
+        final Path proxies = overflow(DataDirectory.sequencer(directory)).resolve("proxies");
+        for (final File left : Objects.requireNonNullElse(proxies.toFile().listFiles(), new File[0])) {
+            if (Files.notExists(parent.resolve(left.getName()))) {
+                IoUtil.delete(left, true);
+            }
+        }
+        return overflow(proxies.resolve(aeronDirectory.getFileName()), 4);
+    }
+
+    /** A file system without a limit reports a size of 0. */
+    private DriverLogs.Overflow overflow(final Path logs, final int divisor) {
+        final long length = parent.toFile().getTotalSpace();
+        return new DriverLogs.Overflow(logs, length == 0 ? Long.MAX_VALUE : length / divisor, SharedMemory::protect);
     }
 
     /**
@@ -136,8 +162,18 @@ public final class SharedMemory {
 
     /** Configures the embedded driver of one command, and checks that it has enough space. */
     MediaDriver.Context command() {
+        return command(0);
+    }
+
+    /** Like {@link #command()}, with counters for the connections of a proxy's Java clients. */
+    MediaDriver.Context command(final int javaClients) {
         prepare(parent);
         final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
+        if (!isSmall(parent)) {
+            context.counterValuesBufferLength(Math.max(
+                    context.counterValuesBufferLength(),
+                    BitUtil.findNextPositivePowerOfTwo(javaClients * JAVA_CLIENT_COUNTERS_LENGTH)));
+        }
         require(List.of(Path.of(context.aeronDirectoryName())), context);
         return context;
     }
