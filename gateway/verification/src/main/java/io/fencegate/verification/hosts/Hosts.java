@@ -2,8 +2,8 @@ package io.fencegate.verification.hosts;
 
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.harness.SelfSigned;
 import io.fencegate.verification.harness.MountNamespace;
-import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
@@ -45,10 +45,7 @@ final class Hosts {
         this.installation = installation;
         new Network(COUNT);
         deployment = new PackagedDeployment(installation, MountNamespace.ROOT, false);
-        Shell.run(("openssl req -config /dev/null -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 2"
-                        + " -subj /CN=fencegate -addext subjectAltName=DNS:" + PROXY_NAME + " -keyout " + KEY + " -out "
-                        + CERTIFICATE)
-                .split(" "));
+        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME);
         servers = IntStream.range(0, COUNT).mapToObj(this::server).toList();
     }
 

@@ -5,7 +5,6 @@ import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
-import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
@@ -56,7 +55,7 @@ public final class HostsCommand extends IsolatedCommand {
 
     /** Returns why this machine cannot run the test, or null if it can. */
     static String obstacle() {
-        return Shell.tryRun("openssl", "version") ? Network.obstacle() : "needs openssl";
+        return Network.obstacle();
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,6 +48,7 @@ final class NetworkDeployment {
     private final Installation installation;
     private final PackagedDeployment deployment;
     private final SupervisedServer proxy;
+    private final Optional<TlsProxies> tlsProxies;
     private final SupervisedServer driver;
 
     /**
@@ -86,6 +88,9 @@ final class NetworkDeployment {
         }
         proxy = deployment.proxy(
                 "proxy", sequencer, gateway.gatewayChannels(), List.of("--listen=127.0.0.1:" + PROXY_PORT));
+        tlsProxies = platform.hasTunnels()
+                ? Optional.empty()
+                : Optional.of(new TlsProxies(network, deployment, sequencer, gateway.gatewayChannels()));
         driver = deployment.server(DRIVER, "driver", directories(DRIVER));
     }
 
@@ -190,6 +195,11 @@ final class NetworkDeployment {
     /** Returns the proxy, which runs on the clients' host. */
     SupervisedServer proxy() {
         return proxy;
+    }
+
+    /** Returns the proxies of the Java clients. There are none if all traffic has to go through tunnels. */
+    Optional<TlsProxies> tlsProxies() {
+        return tlsProxies;
     }
 
     /** Returns the numbers of all hosts. */

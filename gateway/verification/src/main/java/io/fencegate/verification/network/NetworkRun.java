@@ -20,12 +20,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Injects faults one after another into one deployment under load, and checks the result. Not thread-safe. */
 final class NetworkRun {
+    /** Half of the Java clients. Each fault must be followed by progress of the last two. */
+    private static final Set<String> TLS_CLIENTS = Set.of("steady", "pipelined", "standby0", "reader", "names");
+
     private final List<String> violations = new ArrayList<>();
     private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
     private final Terminal terminal;
@@ -72,6 +76,7 @@ final class NetworkRun {
             clients.stop();
         }
         summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
+        deployment.tlsProxies().ifPresent(proxies -> summary.with("proxyKills", proxies.kills()));
         check(isComplete, summary, keep);
         return violations;
     }
@@ -80,6 +85,7 @@ final class NetworkRun {
         final long fromNs = System.nanoTime();
         deployment.members().forEach(Member::start);
         deployment.proxy().start();
+        deployment.tlsProxies().ifPresent(TlsProxies::start);
         deployment.driver().start();
         deployment.awaitCaughtUp();
         deployment
@@ -88,6 +94,8 @@ final class NetworkRun {
                         "the proxy and the driver to be ready",
                         () -> deployment.proxy().isReady()
                                 && deployment.driver().isReady());
+        awaitTlsProxies();
+        deployment.tlsProxies().ifPresent(proxies -> clients.relay(TLS_CLIENTS, proxies.addresses()));
         final ClientConfig config = deployment.clientConfig();
         clients.start(config);
         workload.awaitService();
@@ -95,6 +103,12 @@ final class NetworkRun {
         workload.awaitService();
         deployment.awaitCaughtUp();
         terminal.printNotice("started: tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+    }
+
+    private void awaitTlsProxies() {
+        deployment
+                .tlsProxies()
+                .ifPresent(proxies -> deployment.supervisor().await("the TLS proxies", proxies::areReady));
     }
 
     private void inject(final String step, final Fault fault, final Random random) {
@@ -109,6 +123,7 @@ final class NetworkRun {
         }
         final Map<Operation, Long> failover = new EnumMap<>(Operation.class);
         clients.recorder().fault(fault.toString());
+        deployment.tlsProxies().ifPresent(TlsProxies::killUsed);
         fault.kind().inject(new Injection(deployment, workload, random, fault.service(), target, failover));
         final long removedNs = System.nanoTime();
         workload.awaitService();
@@ -116,6 +131,7 @@ final class NetworkRun {
         // Progress counts from the end of the previous fault, so this rarely waits, and the next check covers this one.
         workload.awaitProgress();
         workload.mark();
+        awaitTlsProxies();
         final ResultLine line = new ResultLine()
                 .with("member", target.toString())
                 .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs))
@@ -135,6 +151,7 @@ final class NetworkRun {
     /** Followers stop first, so that no election adds to some of the journals only. */
     private void stopGateways() {
         deployment.proxy().stop();
+        deployment.tlsProxies().ifPresent(TlsProxies::kill);
         deployment.driver().kill();
         deployment.supervisor().sleep(1_000);
         deployment.awaitCaughtUp();

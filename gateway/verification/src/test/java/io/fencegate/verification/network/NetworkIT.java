@@ -51,6 +51,7 @@ class NetworkIT {
         final Map<String, Integer> summary = run.summary();
         assertEquals(faults.size(), summary.get("faults"));
         assertTrue(summary.get("acknowledged") > 100, run::toString);
+        assertEquals(faults.size(), summary.get("proxyKills"));
         assertEquals(0, summary.get("lost"));
         assertEquals(3, summary.get("journals"));
         assertEquals(1, summary.get("distinctDigests"));

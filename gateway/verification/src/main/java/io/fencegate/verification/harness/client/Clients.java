@@ -2,6 +2,8 @@ package io.fencegate.verification.harness.client;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.relay.ProxyAddresses;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.Checks;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,6 +28,8 @@ public final class Clients {
     /** Clients sleep rather than spin, to leave the cores to the servers. */
     static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final HistoryRecorder recorder = new HistoryRecorder(System.nanoTime(), events::add);
     private final Progress progress = new Progress();
@@ -32,6 +37,15 @@ public final class Clients {
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<WriteTracker> trackers = new ConcurrentLinkedQueue<>();
     private final AtomicReference<String> failure = new AtomicReference<>();
+
+    private Set<String> relayed = Set.of();
+    private ProxyAddresses proxies;
+
+    /** Makes the clients with these names, once they are started, connect through proxies. */
+    public void relay(final Set<String> names, final ProxyAddresses addresses) {
+        relayed = names;
+        proxies = addresses;
+    }
 
     /** Starts the threads. */
     public void start(final ClientConfig config) {
@@ -52,7 +66,9 @@ public final class Clients {
     public void start(final String name, final ClientConfig addresses, final Consumer<RecordedClient> loop) {
         final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
         start(name, () -> {
-            try (FencegateClient connected = FencegateClient.connect(config)) {
+            try (FencegateClient connected = relayed.contains(name)
+                    ? FencegateClient.through(config, new RelayLink(proxies, config.login()).await(CONNECT_TIMEOUT_NS))
+                    : FencegateClient.connect(config)) {
                 final RecordedClient client = new RecordedClient(name, connected, recorder, progress);
                 try {
                     loop.accept(client);

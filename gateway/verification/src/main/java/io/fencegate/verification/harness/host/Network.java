@@ -62,6 +62,24 @@ public final class Network {
         return host;
     }
 
+    /**
+     * Creates a router that translates both addresses of TCP connections, and forwards them to the clients' host.
+     *
+     * @return the router's address
+     */
+    public String addNat() {
+        final int router = add();
+        Shell.run(Stream.concat(enter(router).stream(), Stream.of("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward"))
+                .toArray(String[]::new));
+        run(
+                router,
+                "nft add table ip nat ; add chain ip nat in { type nat hook prerouting priority 0 ; } ;"
+                        + " add rule ip nat in ip protocol tcp dnat to " + address(CLIENTS) + " ;"
+                        + " add chain ip nat out { type nat hook postrouting priority 100 ; } ;"
+                        + " add rule ip nat out masquerade");
+        return address(router);
+    }
+
     /** Removes a host whose processes have ended. Nothing responds at its address from then on. */
     public void remove(final int host) {
         run(CLIENTS, "ip link set dev port" + host + " down");
@@ -79,9 +97,10 @@ public final class Network {
                 "sh",
                 "-ec",
                 "mount -t tmpfs probe /run; ip netns add probe; ip link add name switch type bridge;"
-                        + " ip link add name port type veth peer name eth0; nft add table inet probe; tc qdisc add dev port "
+                        + " ip link add name port type veth peer name eth0; nft add table inet probe;"
+                        + " nft add chain inet probe nat '{ type nat hook postrouting priority 100; }'; openssl version; tc qdisc add dev port "
                         + RATE);
-        return failure == null ? null : "needs root, nftables and iproute2: " + failure;
+        return failure == null ? null : "needs root, nftables, iproute2 and openssl: " + failure;
     }
 
     /** Returns a host's IP address. */
