@@ -51,6 +51,8 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
             new Job("starts", JobLoad.WRITE, PAGE_CACHE, Variant.WORST_START, List.of(p50(IPC, 0.04))),
             of("paced", JobLoad.PACED, PAGE_CACHE, new Target(IPC, Metric.P99, atMost(0.5), atMost(0.08))),
             new Job("one-core", JobLoad.WRITE, PAGE_CACHE, Variant.ONE_CORE, List.of(p50(IPC, 1))),
+            new Job("write-tls", JobLoad.WRITE, PAGE_CACHE, Variant.TLS, List.of(p50(IPC, 1.2))),
+            new Job("async-tls", JobLoad.ASYNC, PAGE_CACHE, Variant.TLS, List.of(rate(IPC, 3))),
             of("own-locks", JobLoad.OWN_LOCKS, PAGE_CACHE, rate(IPC, 2), rate(UDP, 2)),
             of("contended", JobLoad.CONTENDED, PAGE_CACHE, rate(IPC, 3), rate(UDP, 3)),
             of("contended-synced", JobLoad.CONTENDED, SYNCED, rate(IPC, 3), rate(UDP, 3)));
@@ -65,7 +67,9 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
         /** Three sequencer nodes in the server's process, instead of one. */
         THREE_NODES,
         /** Three sequencer nodes and three gateway members in the server's process, against a ZooKeeper ensemble. */
-        REPLICATED
+        REPLICATED,
+        /** Clients use TLS: Fencegate's to a proxy in the server's process. The transport is that of the proxy. */
+        TLS
     }
 
     /** The figure of a block that a row compares. */
@@ -96,7 +100,7 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
 
     /**
      * A suspension wakes every thread, which could undo the placement that the worst start is meant to show. It could
-     * also cause an election among three nodes, and would hold back a new server's compilers.
+     * also cause an election among three nodes, hold back a new server's compilers, or make a client leave its proxy.
      */
     boolean suspendsIdleServer() {
         return variant != Variant.WORST_START && !needsSleepingServer();
@@ -104,7 +108,10 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
 
     /** Returns whether a profile that spins cannot be measured, because its server would have to be suspended. */
     boolean needsSleepingServer() {
-        return variant == Variant.THREE_NODES || variant == Variant.REPLICATED || load.isCold();
+        return variant == Variant.THREE_NODES
+                || variant == Variant.REPLICATED
+                || variant == Variant.TLS
+                || load.isCold();
     }
 
     /** Returns the server's further settings, as {@code name=value}. */
@@ -133,6 +140,7 @@ record Job(String name, JobLoad load, DurabilityClass durability, Variant varian
             case ONE_CORE -> " on one core";
             case THREE_NODES -> " with three sequencer nodes";
             case REPLICATED -> " on three replicas";
+            case TLS -> " over TLS";
         };
         return name + ": " + load + where + ", " + durability;
     }

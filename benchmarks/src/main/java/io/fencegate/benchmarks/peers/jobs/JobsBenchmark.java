@@ -112,7 +112,10 @@ public final class JobsBenchmark implements Benchmark {
         return installed;
     }
 
-    private static String obstacle(final Job job, final String profile) {
+    private String obstacle(final Job job, final String profile) {
+        if (job.variant() == Job.Variant.TLS && builds.size() > 1) {
+            return "it is compared only with peers";
+        }
         if (job.needsSleepingServer() && !profile.equals(Testbed.DEFAULT_PROFILE)) {
             return "this profile would spin during the peers' blocks";
         }
@@ -178,6 +181,9 @@ public final class JobsBenchmark implements Benchmark {
             final List<PeerSystem> peers)
             throws Exception {
         try (Testbed testbed = new Testbed(installation, run, job.variant() == Job.Variant.ONE_CORE)) {
+            if (job.variant() == Job.Variant.TLS) {
+                return measureOverTls(run, job, profile, new TlsSystems(testbed), peers);
+            }
             final List<FencegateServer> servers = new ArrayList<>();
             final List<MeasuredSystem> subjects = new ArrayList<>();
             for (final Build build : builds) {
@@ -198,6 +204,18 @@ public final class JobsBenchmark implements Benchmark {
             }
             return new JobRun(run, size, job, servers, subjects).measure();
         }
+    }
+
+    private List<JobRun.Result> measureOverTls(
+            final Run run, final Job job, final String profile, final TlsSystems tls, final List<PeerSystem> peers)
+            throws Exception {
+        final FencegateServer server = tls.startServer(profile, job);
+        final List<MeasuredSystem> subjects =
+                new ArrayList<>(List.of(tls.startClient(builds.get(0).name(), server)));
+        for (final PeerSystem peer : peers) {
+            subjects.add(tls.startPeer(peer, job));
+        }
+        return new JobRun(run, size, job, List.of(server), subjects).measure();
     }
 
     private static List<JobRun.Result> column(final List<List<JobRun.Result>> starts, final int subject) {

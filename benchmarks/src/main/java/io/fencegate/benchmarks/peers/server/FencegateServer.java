@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** {@code fencegate up} with a shipped profile, in its own process. One thread. */
 public final class FencegateServer implements AutoCloseable {
     /** The server may be suspended while others are measured. */
-    private static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
+    public static final String URL_TIMEOUTS = "?ttl=1h&timeout=60s";
 
     private final List<String> udp = FreeEndpoints.find(2);
     private final List<String> launcher;

@@ -32,12 +32,12 @@ public final class RedisPeer implements Peer {
 
     @Override
     public String version() {
-        return version(port);
+        return version(new Jedis("127.0.0.1", port));
     }
 
-    /** Valkey reports its own version after that of the Redis that it is compatible with. */
-    static String version(final int port) {
-        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+    /** Valkey reports its own version after that of the Redis that it is compatible with. It closes the connection. */
+    static String version(final Jedis jedis) {
+        try (jedis) {
             return jedis.info("server")
                     .lines()
                     .filter(line -> line.startsWith("redis_version:") || line.startsWith("valkey_version:"))

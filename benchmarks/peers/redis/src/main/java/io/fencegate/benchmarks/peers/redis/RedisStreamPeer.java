@@ -9,11 +9,13 @@ import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
 import io.fencegate.benchmarks.peers.load.Pipeline;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import javax.net.SocketFactory;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
@@ -38,15 +40,14 @@ public final class RedisStreamPeer implements Peer {
             return redis.call('DEL', KEYS[1])
             """;
     private static final byte[] TWO_KEYS = bytes("2");
-    private static final int TIMEOUT_MS = 60_000;
 
-    private final int port;
+    private final Sockets sockets;
     private final byte[] acquire;
     private final byte[] write;
     private final byte[] release;
 
-    private RedisStreamPeer(final int port) {
-        this.port = port;
+    private RedisStreamPeer(final Sockets sockets) {
+        this.sockets = sockets;
         try (Jedis jedis = newConnection()) {
             // A rewrite of the growing streams would slow the server, and take a core from the next subject.
             jedis.configSet("auto-aof-rewrite-percentage", "0");
@@ -59,16 +60,20 @@ public final class RedisStreamPeer implements Peer {
     /**
      * Serves load commands.
      *
-     * @param args the server's port on this machine
+     * @param args the server's port on this machine, and its certificate's file if it has TLS
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new RedisStreamPeer(Integer.parseInt(args[0])));
+        final int port = Integer.parseInt(args[0]);
+        PeerLoad.serveProcess(new RedisStreamPeer(
+                args.length > 1
+                        ? Sockets.withTls(port, Path.of(args[1]))
+                        : new Sockets(SocketFactory.getDefault(), port)));
     }
 
     @Override
     public String version() {
-        return RedisPeer.version(port);
+        return RedisPeer.version(newConnection());
     }
 
     @Override
@@ -77,7 +82,7 @@ public final class RedisStreamPeer implements Peer {
     }
 
     private Jedis newConnection() {
-        return new Jedis("127.0.0.1", port, TIMEOUT_MS);
+        return new Jedis(sockets);
     }
 
     @Override
