@@ -11,6 +11,8 @@ import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
@@ -34,8 +36,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Spring's transactions under a lock, on real servers. */
 @Tag("system")
 class FencedTransactionTemplateTest {
+    /** A lock whose handle is garbage collected is released, and could then not be expired. */
+    private final List<HeldLock> holders = new ArrayList<>();
+
     private EmbeddedFencegate servers;
-    private boolean isHeld;
     private JdbcTemplate jdbc;
     private FencedTransactionTemplate fenced;
     private TransactionTemplate outer;
@@ -171,11 +175,12 @@ class FencedTransactionTemplateTest {
     private HeldLock takeOver() {
         final FencedMutex mutex =
                 servers.connect().mutex("counter", Duration.ofHours(1)).withoutRenewal();
-        if (isHeld) {
+        if (!holders.isEmpty()) {
             servers.expireLease("counter");
         }
-        isHeld = true;
-        return mutex.acquireAsync().join();
+        final HeldLock held = mutex.acquireAsync().join();
+        holders.add(held);
+        return held;
     }
 
     private void increment() {
