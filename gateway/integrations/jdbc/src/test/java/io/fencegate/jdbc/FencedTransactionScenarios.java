@@ -20,8 +20,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -42,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class FencedTransactionScenarios {
     private static final int SERIALIZABLE = Connection.TRANSACTION_SERIALIZABLE;
 
+    private final Queue<HeldLock> holders = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final TestDatabase.Kind kind;
 
@@ -245,8 +248,12 @@ abstract class FencedTransactionScenarios {
     }
 
     /** Without renewals, the holder does not learn that its lease has ended. */
-    private static HeldLock acquire(final FencegateConnection gate, final String name) throws InterruptedException {
-        return gate.mutex(name, Duration.ofHours(1)).withoutRenewal().acquire();
+    /** It keeps the handle, because a lock whose handle is collected is released, and could not be taken over. */
+    private HeldLock acquire(final FencegateConnection gate, final String name) throws InterruptedException {
+        final HeldLock held =
+                gate.mutex(name, Duration.ofHours(1)).withoutRenewal().acquire();
+        holders.add(held);
+        return held;
     }
 
     private HeldLock takeOver(final String name) throws InterruptedException {
