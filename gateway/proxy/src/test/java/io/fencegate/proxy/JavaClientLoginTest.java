@@ -43,6 +43,7 @@ class JavaClientLoginTest {
     @TempDir
     private static Path directory;
 
+    private static CredentialBook credentials;
     private static SecuredServers servers;
     private static TlsProxy proxy;
 
@@ -50,7 +51,7 @@ class JavaClientLoginTest {
     static void start() throws Exception {
         final LoginVerifier verifier = LoginVerifier.of(
                 SECRET.getBytes(UTF_8), new byte[LoginVerifier.SALT_LENGTH], LoginVerifier.ITERATIONS_MIN);
-        final CredentialBook credentials = CredentialBook.NONE
+        credentials = CredentialBook.NONE
                 .with(new Principal("alice"), verifier)
                 .with(new Principal("bob"), verifier)
                 .limited(new Principal("bob"), new NamePrefix("bob/"));
@@ -97,6 +98,17 @@ class JavaClientLoginTest {
                 new TestCertificate("EC", TOMORROW, null, new GeneralName(GeneralName.dNSName, "other.example.com"));
         try (TlsProxy misnamed = new TlsProxy(servers.clientConfig(), other, null, 1)) {
             assertUnreachable(misnamed.url(ALICE, misnamed.port()), "No subject alternative names matching");
+        }
+    }
+
+    @Test
+    void aNameGoesToItsPartitionAndOneThatIsDownHoldsUpNoOther(@TempDir final Path own) throws Exception {
+        try (SecuredServers halved = new SecuredServers(own, 2, () -> credentials, () -> credentials);
+                TlsProxy relay = TlsProxy.start(halved.clientConfig());
+                FencegateConnection gate = FencegateConnection.connect(relay.url(ALICE, relay.port()));
+                HeldLock held = gate.mutex(SecuredServers.nameIn(0, "up")).acquire()) {
+            assertThrows(NotReachableException.class, () -> gate.read(SecuredServers.nameIn(1, "down")));
+            assertTrue(held.write(new byte[1]).verdict().isSuccess());
         }
     }
 

@@ -98,7 +98,7 @@ public final class SecuredServers implements AutoCloseable {
     }
 
     /** Returns a name with a prefix that belongs to the given partition. */
-    static String nameIn(final int partition, final String prefix) {
+    public static String nameIn(final int partition, final String prefix) {
         return IntStream.range(0, 1000)
                 .mapToObj(i -> prefix + "." + i)
                 .filter(name -> Partition.indexOf(name, 2) == partition)

@@ -11,11 +11,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Two partitions, with one and three members, whose connections do what the test says. */
+/** Servers whose connections do what the test says. */
 public final class FakeUpstreams implements Upstreams {
     static final int MESSAGE_LENGTH_MAX = 60_000;
 
     final List<Fake> opened = new CopyOnWriteArrayList<>();
+
+    private final List<Integer> memberCounts;
+
+    /** Two partitions, with one and three members. */
+    public FakeUpstreams() {
+        this(List.of(1, 3));
+    }
+
+    FakeUpstreams(final List<Integer> memberCounts) {
+        this.memberCounts = memberCounts;
+    }
 
     /** It connects at its first poll. */
     static final class Fake implements Upstream {
@@ -65,14 +76,14 @@ public final class FakeUpstreams implements Upstreams {
 
     @Override
     public List<Integer> memberCounts() {
-        return List.of(1, 3);
+        return memberCounts;
     }
 
     @Override
     public Upstream open(
             final StreamKind kind, final int partition, final int member, final Upstream.Listener listener) {
         if (partition < 0
-                || partition > 1
+                || partition >= memberCounts.size()
                 || member < 0
                 || member >= memberCounts().get(partition)) {
             throw new AssertionError("no such server: partition=" + partition + " member=" + member);

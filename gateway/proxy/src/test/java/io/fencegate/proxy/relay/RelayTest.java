@@ -17,6 +17,7 @@ import io.fencegate.proxy.relay.FakeUpstreams.Fake;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,20 @@ class RelayTest {
         assertTrue(servers.opened.get(0).isClosed);
         addOpen(100, 1, 0, 0);
         assertEquals(List.of(new Frame(CONNECTED, 100, Integer.BYTES)), pollAll());
+    }
+
+    @Test
+    void theStreamsToAllPartitionsHaveALimit() throws Exception {
+        final FakeUpstreams many = new FakeUpstreams(Collections.nCopies(RelayProtocol.STREAMS_MAX + 1, 1));
+        final Relay wide = new Relay(many);
+        for (int partition = 0; partition <= RelayProtocol.STREAMS_MAX; partition++) {
+            addOpen(wide.input, partition, 1, partition, 0);
+        }
+        wide.onInput();
+
+        assertEquals(RelayProtocol.STREAMS_MAX, many.openCount());
+        assertEquals(CLOSE, wide.output.type());
+        assertEquals(RelayProtocol.STREAMS_MAX, wide.output.streamId());
     }
 
     @ParameterizedTest
