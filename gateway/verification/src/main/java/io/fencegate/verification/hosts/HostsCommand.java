@@ -53,15 +53,10 @@ public final class HostsCommand extends IsolatedCommand {
         super(terminal);
     }
 
-    /** Returns why this machine cannot run the test, or null if it can. */
-    static String obstacle() {
-        return Network.obstacle();
-    }
-
     @Override
     public Integer call() {
         requirePositive("the number of deaths", "--deaths", deaths);
-        return isolate(HostsCommand::obstacle, keep, () -> run(seedOption.draw()));
+        return isolate(Network::obstacle, keep, () -> run(seedOption.draw()));
     }
 
     private boolean run(final long seed) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.harness.host.Network;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ class HostsIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void aClusterFromTheManualLosesAHostAndNoWrite() {
-        final String obstacle = HostsCommand.obstacle();
+        final String obstacle = Network.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
         final ChaosRun run = ChaosRun.of("chaos", "server", "--seed=1", "--short-run=" + !TestForm.IS_FULL);
