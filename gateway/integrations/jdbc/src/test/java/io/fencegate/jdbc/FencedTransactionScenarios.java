@@ -247,8 +247,10 @@ abstract class FencedTransactionScenarios {
         return name;
     }
 
-    /** Without renewals, the holder does not learn that its lease has ended. */
-    /** It keeps the handle, because a lock whose handle is collected is released, and could not be taken over. */
+    /**
+     * Without renewals, the holder does not learn that its lease has ended. The handle is kept, because a lock whose
+     * handle is collected is released, and could not be taken over.
+     */
     private HeldLock acquire(final FencegateConnection gate, final String name) throws InterruptedException {
         final HeldLock held =
                 gate.mutex(name, Duration.ofHours(1)).withoutRenewal().acquire();
