@@ -16,12 +16,16 @@ public final class DriverAccess implements AutoCloseable {
     private final ParkSignal response = new ParkSignal();
     private boolean isArmed;
     private boolean hasPublished;
+    private boolean isClosed;
 
     /** Connects to the running driver in a directory. */
     public DriverAccess(final String aeronDirectory) {
         local = LocalDriver.find(aeronDirectory).orElse(null);
         ringer = new DoorbellRinger(DoorbellAddress.ofDriver(aeronDirectory));
         ringer.connect();
+        if (local != null) {
+            local.countConnections(1);
+        }
     }
 
     /** Wakes the driver's own thread, for a command or to move a publication's limit. */
@@ -36,7 +40,7 @@ public final class DriverAccess implements AutoCloseable {
         hasPublished = true;
         if (local == null || !local.isPolled()) {
             ringer.ring();
-        } else if (local.waiters().shouldSleep()) {
+        } else if (local.isCrowded()) {
             local.handBack();
         }
     }
@@ -84,9 +88,9 @@ public final class DriverAccess implements AutoCloseable {
         return true;
     }
 
-    /** Sends and receives, if the driver is in this process. */
+    /** Sends and receives, if the driver is in this process and has few users. */
     public void poll() {
-        if (local != null && !local.waiters().shouldSleep()) {
+        if (local != null && !local.isCrowded()) {
             if (hasPublished || !local.wasJustPolledByOther(this)) {
                 local.poll(this);
             }
@@ -97,7 +101,12 @@ public final class DriverAccess implements AutoCloseable {
     /** Sends the last messages, and hands a local driver back to its thread. */
     @Override
     public void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
         if (local != null) {
+            local.countConnections(-1);
             local.waiters().remove(response);
             local.tryFlush();
             local.handBack();

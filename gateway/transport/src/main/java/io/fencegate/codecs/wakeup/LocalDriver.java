@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
@@ -36,6 +37,9 @@ public final class LocalDriver {
 
     private static final long REPEAT_MAX_NS = 50_000;
 
+    /** A duty cycle visits every stream, so with more connections they would take quadratic time to poll it in turn. */
+    static final int POLLING_CONNECTIONS_MAX = 100;
+
     /** The executor is not woken to resolve a name again. */
     private static final long EXECUTOR_SLEEP_MAX_MS = 200;
 
@@ -49,6 +53,7 @@ public final class LocalDriver {
     private final AtomicBoolean wasPolled = new AtomicBoolean();
     private final AtomicReference<DriverAccess> idlePoller = new AtomicReference<>();
     private final AtomicLong repeatNs = new AtomicLong();
+    private final AtomicInteger connections = new AtomicInteger();
     private final String aeronDirectory;
     private final long standbyMs;
     private final DoorbellRinger gateway;
@@ -134,6 +139,16 @@ public final class LocalDriver {
         if (selectingThread == Thread.currentThread()) {
             selectingWatcher.onEmpty(socket);
         }
+    }
+
+    /** Adds to the number of connections that use this driver. */
+    void countConnections(final int change) {
+        connections.addAndGet(change);
+    }
+
+    /** Returns whether there are so many connections or waiting threads that the driver's own thread should run it. */
+    boolean isCrowded() {
+        return connections.get() > POLLING_CONNECTIONS_MAX || waiters.shouldSleep();
     }
 
     /** Like {@link #poll()}, for one of several connections that a client polls in turn. */
