@@ -3,15 +3,18 @@ package io.fencegate.transport.driver;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.ResponseSetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A {@link BatchReader} for the status messages of a send endpoint. Not thread-safe; does not allocate. */
+/** A {@link BatchReader} for the socket of a send endpoint. Not thread-safe; does not allocate. */
 public final class StatusReader {
     private final StatusMessageFlyweight status = new StatusMessageFlyweight();
+    private final ResponseSetupFlyweight setup = new ResponseSetupFlyweight();
     private final SendChannelEndpoint endpoint;
     private final Function<ByteBuffer, InetSocketAddress> socket;
     private final BatchReader batches;
@@ -20,8 +23,7 @@ public final class StatusReader {
     public StatusReader(final SendChannelEndpoint endpoint, final Function<ByteBuffer, InetSocketAddress> socket) {
         this.endpoint = endpoint;
         this.socket = socket;
-        batches = new BatchReader(
-                socket, HeaderFlyweight.HDR_TYPE_SM, StatusMessageFlyweight.HEADER_LENGTH, this::onStatus);
+        batches = new BatchReader(socket, this::tryHandle, SystemNanoClock.INSTANCE);
     }
 
     /** Takes what Aeron passes with each status message, and offers in no other way. */
@@ -29,13 +31,22 @@ public final class StatusReader {
         conductor = proxy;
     }
 
-    /** See {@link BatchReader#receive}. */
+    /** Returns the source of the datagram that it leaves in the buffer for Aeron, or null. */
     public InetSocketAddress receive(final ByteBuffer buffer) {
         return conductor == null ? socket.apply(buffer) : batches.receive(buffer);
     }
 
-    private void onStatus(final UnsafeBuffer datagram, final InetSocketAddress source) {
-        status.wrap(datagram);
-        endpoint.onStatusMessage(status, datagram, StatusMessageFlyweight.HEADER_LENGTH, source, conductor);
+    private boolean tryHandle(
+            final int type, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
+        if (type == HeaderFlyweight.HDR_TYPE_SM) {
+            status.wrap(datagram);
+            endpoint.onStatusMessage(status, datagram, length, source, conductor);
+        } else if (type == HeaderFlyweight.HDR_TYPE_RSP_SETUP) {
+            setup.wrap(datagram);
+            endpoint.onResponseSetup(setup, datagram, length, source, conductor);
+        } else {
+            return false;
+        }
+        return true;
     }
 }

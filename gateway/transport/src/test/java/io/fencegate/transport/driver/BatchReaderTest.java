@@ -1,7 +1,7 @@
 package io.fencegate.transport.driver;
 
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_DATA;
-import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_PAD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,6 +13,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import org.agrona.concurrent.CachedNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Which datagrams the reader handles, and which it leaves to Aeron. */
@@ -23,11 +25,8 @@ class BatchReaderTest {
     private final Queue<byte[]> socket = new ArrayDeque<>();
     private final ByteBuffer buffer = ByteBuffer.allocate(1024);
     private final List<Integer> handled = new ArrayList<>();
-    private final BatchReader reader = new BatchReader(
-            this::read,
-            HDR_TYPE_DATA,
-            LENGTH,
-            (datagram, source) -> handled.add(new DataHeaderFlyweight(datagram).sessionId()));
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final BatchReader reader = new BatchReader(this::read, this::tryHandle, clock);
 
     @Test
     void aBacklogIsHandledInOrderUpToAnyOtherDatagram() {
@@ -35,7 +34,7 @@ class BatchReaderTest {
         add(2, HDR_TYPE_DATA, LENGTH, 0);
         add(3, HDR_TYPE_DATA, LENGTH, 0);
         add(4, HDR_TYPE_DATA, 2 * LENGTH, 0);
-        add(5, HDR_TYPE_SETUP, LENGTH, 0);
+        add(5, HDR_TYPE_PAD, LENGTH, 0);
         add(6, HDR_TYPE_DATA, LENGTH, 1);
         add(7, HDR_TYPE_DATA, LENGTH, 0);
 
@@ -48,6 +47,22 @@ class BatchReaderTest {
     }
 
     @Test
+    void afterASlowDutyCycleDataJoinsTheBatch() {
+        add(1, HDR_TYPE_DATA, 2 * LENGTH, 0);
+        add(2, HDR_TYPE_DATA, 2 * LENGTH, 0);
+        add(3, HDR_TYPE_DATA, LENGTH, 0);
+        add(4, HDR_TYPE_DATA, 3 * LENGTH, 0);
+        add(5, HDR_TYPE_PAD, 2 * LENGTH, 0);
+
+        for (final int left : new int[] {1, 5}) {
+            clock.advance(BatchReader.SLOW_CYCLE_NS);
+            assertEquals(SOURCE, reader.receive(buffer));
+            assertEquals(left, new DataHeaderFlyweight(buffer).sessionId());
+        }
+        assertEquals(List.of(2, 3, 4), handled);
+    }
+
+    @Test
     void aFloodDoesNotHoldUpTheDutyCycle() {
         for (int i = 0; i < 10 * BatchReader.BATCH_MAX; i++) {
             add(i, HDR_TYPE_DATA, LENGTH, 0);
@@ -55,6 +70,12 @@ class BatchReaderTest {
         reader.receive(buffer);
         assertNotNull(reader.receive(buffer));
         assertEquals(BatchReader.BATCH_MAX, handled.size());
+    }
+
+    private boolean tryHandle(
+            final int type, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
+        assertEquals(buffer.position(), length);
+        return type == HDR_TYPE_DATA && handled.add(new DataHeaderFlyweight(datagram).sessionId());
     }
 
     private void add(final int sessionId, final int type, final int length, final int version) {

@@ -6,7 +6,9 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.transport.driver.DataReader;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -14,10 +16,11 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * A receive endpoint of an embedded driver: a datagram wakes the driver, and then the client thread that waits for it.
  *
- * <p>It relies on {@code DataTransportPoller} passing each datagram to {@code onDataPacket}. No upstream issue is
+ * <p>It relies on {@code DataTransportPoller} reading through {@code receive}, and passing each datagram to {@code onDataPacket}. No upstream issue is
  * known.
  */
 final class ResponseEndpoint extends ReceiveChannelEndpoint {
+    private final DataReader reader = new DataReader(this, super::receive);
     private final LocalDriver driver;
     private DatagramChannel socket;
 
@@ -44,6 +47,11 @@ final class ResponseEndpoint extends ReceiveChannelEndpoint {
             driver.onSocketClosing(socket);
         }
         super.close();
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer) {
+        return reader.receive(buffer);
     }
 
     @Override

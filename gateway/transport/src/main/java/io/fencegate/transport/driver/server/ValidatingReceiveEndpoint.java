@@ -12,7 +12,7 @@ import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import io.fencegate.transport.driver.BatchReader;
+import io.fencegate.transport.driver.DataReader;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -37,9 +37,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
 
     private final IngressValidator ingress = new IngressValidator();
     private final TermLengths termLengths = new TermLengths();
-    private final DataHeaderFlyweight heartbeat = new DataHeaderFlyweight();
-    private final BatchReader reader = new BatchReader(
-            super::receive, HeaderFlyweight.HDR_TYPE_DATA, DataHeaderFlyweight.HEADER_LENGTH, this::onHeartbeat);
+    private final DataReader reader = new DataReader(this, super::receive);
     private final AtomicCounter dropped;
     private MessageFilter filter;
 
@@ -80,11 +78,6 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
         return reader.receive(buffer);
-    }
-
-    private void onHeartbeat(final UnsafeBuffer datagram, final InetSocketAddress source) {
-        heartbeat.wrap(datagram);
-        onDataPacket(heartbeat, datagram, DataHeaderFlyweight.HEADER_LENGTH, source, 0);
     }
 
     @Override
