@@ -111,7 +111,7 @@ final class NodeContexts {
         }
         final MediaDriver.Context context = MemberSendEndpoint.install(new MediaDriver.Context());
         if (config.members().size() > 1) {
-            ReceiveBuffers.enlarge(context, ReceiveBuffers.WANTED_LENGTH);
+            ReceiveBuffers.enlarge(context);
         }
         DriverExecutor.threadFactory(context, threadFactory(ClusterThread.LOOKUP));
         DriverExecutor.idleStrategy(context, new SleepingMillisIdleStrategy(1));

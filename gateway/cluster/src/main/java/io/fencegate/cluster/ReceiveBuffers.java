@@ -7,17 +7,22 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Sizes the socket receive buffers of a node that has peers.
+ * Internal: sizes the socket receive buffers of a node that has peers, and of a proxy, whose clients share its sockets.
  *
  * <p>All peers send small datagrams to one consensus port. If the node waits for a core, a buffer of one flow-control
  * window overflows and leaves many gaps, which Aeron repairs one round trip at a time. Votes and positions then arrive
  * seconds late, and one election follows another.
  */
-final class ReceiveBuffers {
+public final class ReceiveBuffers {
     /** The kernel allocates this memory only while datagrams wait. */
-    static final int WANTED_LENGTH = 2 * 1024 * 1024;
+    private static final int WANTED_LENGTH = 2 * 1024 * 1024;
 
     private ReceiveBuffers() {}
+
+    /** Raises the buffer length as far as the host allows, up to 2 MiB. */
+    public static void enlarge(final MediaDriver.Context context) {
+        enlarge(context, WANTED_LENGTH);
+    }
 
     /** Raises the buffer length to {@code wanted} or the host's limit, whichever is less. A longer setting stays. */
     static void enlarge(final MediaDriver.Context context, final int wanted) {

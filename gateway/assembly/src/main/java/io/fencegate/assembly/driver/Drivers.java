@@ -14,6 +14,7 @@ import io.fencegate.assembly.threads.DriverThreads;
 import io.fencegate.assembly.threads.PinnedThreads;
 import io.fencegate.assembly.threads.Processors;
 import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.cluster.ReceiveBuffers;
 import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.transport.driver.ClockStepGuard;
 import io.fencegate.transport.driver.DriverExecutor;
@@ -108,6 +109,7 @@ public final class Drivers {
     public static MediaDriver launchForProxy(final Configuration configuration, final Path directory) {
         final SharedMemory memory = SharedMemory.of(configuration);
         final MediaDriver.Context context = memory.command(configuration.get(Settings.PROXY_JAVA_CLIENTS));
+        ReceiveBuffers.enlarge(context);
         final DriverLogs logs = DriverLogs.install(
                 context,
                 Optional.empty(),
