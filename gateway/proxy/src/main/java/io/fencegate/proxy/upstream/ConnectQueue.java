@@ -3,15 +3,18 @@ package io.fencegate.proxy.upstream;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.proxy.backend.Upstream;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Lets only a few upstreams connect to one server at a time. When another proxy dies, all its clients arrive at once. If
- * they shared the CPU, every attempt would time out and be repeated.
+ * Lets only a few upstreams connect to one server at a time. When a server stalls or another proxy dies, all clients
+ * connect at once. If they shared the CPU, every attempt would time out and be repeated. The latest goes first, because
+ * its client will wait longest for the result.
  */
 final class ConnectQueue {
     static final int CONNECTING_MAX = 4;
@@ -19,18 +22,37 @@ final class ConnectQueue {
     /** An upstream that takes longer goes on trying, but no longer holds up the others. */
     static final long TURN_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Queue<Queued> connecting = new ArrayDeque<>();
+    /** The streams of an abandoned attempt load both drivers for seconds, so it does not make room at once. */
+    static final long ABANDONED_TURN_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final List<Queued> connecting = new ArrayList<>();
+    private final Deque<Queued> waiting = new ArrayDeque<>();
+    private final boolean awaitsResponse;
+
+    /** With {@code awaitsResponse}, an upstream counts as connecting until its first message. */
+    ConnectQueue(final boolean awaitsResponse) {
+        this.awaitsResponse = awaitsResponse;
+    }
 
     /** Returns an upstream that is created when its turn has come. */
     Upstream add(final Function<Upstream.Listener, Upstream> factory, final Upstream.Listener listener) {
-        return new Queued(factory, listener);
+        final Queued queued = new Queued(factory, listener);
+        waiting.push(queued);
+        return queued;
     }
 
-    private boolean hasRoom(final long nowNs) {
-        if (!connecting.isEmpty() && nowNs - connecting.peek().startNs > TURN_NS) {
-            connecting.remove();
+    private void startTurns(final long nowNs) {
+        for (int i = connecting.size() - 1; i >= 0; i--) {
+            if (nowNs - connecting.get(i).startNs > connecting.get(i).turnNs) {
+                connecting.remove(i);
+            }
         }
-        return connecting.size() < CONNECTING_MAX;
+        while (connecting.size() < CONNECTING_MAX && !waiting.isEmpty()) {
+            final Queued next = waiting.pop();
+            next.hasTurn = true;
+            next.startNs = nowNs;
+            connecting.add(next);
+        }
     }
 
     private final class Queued implements Upstream, Upstream.Listener {
@@ -38,6 +60,9 @@ final class ConnectQueue {
         private final Listener listener;
         private Upstream upstream;
         private long startNs;
+        private long turnNs = TURN_NS;
+        private boolean hasTurn;
+        private boolean hasResponse;
 
         Queued(final Function<Listener, Upstream> factory, final Listener listener) {
             this.factory = factory;
@@ -47,12 +72,11 @@ final class ConnectQueue {
         @Override
         public int poll(final long nowNs) {
             if (upstream == null) {
-                if (!hasRoom(nowNs)) {
+                startTurns(nowNs);
+                if (!hasTurn) {
                     return 0;
                 }
                 upstream = factory.apply(this);
-                connecting.add(this);
-                startNs = nowNs;
             }
             return upstream.poll(nowNs);
         }
@@ -64,18 +88,25 @@ final class ConnectQueue {
 
         @Override
         public void close() {
-            connecting.remove(this);
+            turnNs = upstream == null ? 0 : ABANDONED_TURN_NS;
+            waiting.remove(this);
             CloseHelper.close(upstream);
         }
 
         @Override
         public void onConnected(final int messageLengthMax) {
-            connecting.remove(this);
+            if (!awaitsResponse) {
+                connecting.remove(this);
+            }
             listener.onConnected(messageLengthMax);
         }
 
         @Override
         public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
+            if (!hasResponse) {
+                hasResponse = true;
+                connecting.remove(this);
+            }
             listener.onMessage(buffer, offset, length);
         }
 

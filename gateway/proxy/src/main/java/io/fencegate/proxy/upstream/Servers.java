@@ -15,7 +15,7 @@ import java.util.Map;
 /** The servers in a proxy's settings, and the Aeron client that all upstreams share. Only the event loop uses it. */
 public final class Servers implements AutoCloseable {
     private final ClientThread thread = new ClientThread();
-    private final ConnectQueue sequencerQueue = new ConnectQueue();
+    private final ConnectQueue sequencerQueue = new ConnectQueue(false);
     private final Map<GatewayPlace, ConnectQueue> gatewayQueues = new IdentityHashMap<>();
     private final ClientConfig config;
     private final AeronLink link;
@@ -54,7 +54,7 @@ public final class Servers implements AutoCloseable {
                 }
                 final GatewayPlace gateway = gateways.get(partition).get(member);
                 return gatewayQueues
-                        .computeIfAbsent(gateway, any -> new ConnectQueue())
+                        .computeIfAbsent(gateway, any -> new ConnectQueue(true))
                         .add(own -> new GatewayUpstream(link, gateway, kind, own), listener);
             }
         };

@@ -6,33 +6,65 @@ import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.proxy.backend.Upstream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** When an upstream may start to connect. */
 class ConnectQueueTest {
-    private final ConnectQueue queue = new ConnectQueue();
     private final List<Upstream.Listener> started = new ArrayList<>();
+    private final List<Integer> order = new ArrayList<>();
+    private List<Upstream> upstreams;
 
     @Test
-    void theNextStartsWhenOneHasConnectedIsClosedOrIsLate() {
-        final List<Upstream> upstreams = Stream.generate(() -> queue.add(this::start, new Idle()))
-                .limit(20)
-                .toList();
-        upstreams.forEach(upstream -> upstream.poll(0));
-        assertEquals(ConnectQueue.CONNECTING_MAX, started.size());
+    void theLatestStartsWhenOneHasConnectedOrIsLate() {
+        fill(new ConnectQueue(false));
+        assertEquals(List.of(16, 17, 18, 19), startedAt(0));
 
         started.get(0).onConnected(1);
-        upstreams.get(1).close();
-        upstreams.forEach(upstream -> upstream.poll(ConnectQueue.TURN_NS));
-        assertEquals(ConnectQueue.CONNECTING_MAX + 2, started.size());
-
-        upstreams.forEach(upstream -> upstream.poll(ConnectQueue.TURN_NS + 1));
-        assertEquals(2 * ConnectQueue.CONNECTING_MAX, started.size());
+        assertEquals(List.of(15), startedAt(ConnectQueue.TURN_NS));
+        assertEquals(List.of(12, 13, 14), startedAt(ConnectQueue.TURN_NS + 1));
     }
 
-    private Upstream start(final Upstream.Listener listener) {
+    @Test
+    void aConnectionToAGatewayMakesRoomOnlyWithItsFirstResponse() {
+        fill(new ConnectQueue(true));
+        startedAt(0);
+
+        started.get(0).onConnected(1);
+        assertEquals(List.of(), startedAt(1));
+        started.get(0).onMessage(new UnsafeBuffer(new byte[1]), 0, 1);
+        assertEquals(List.of(15), startedAt(2));
+    }
+
+    @Test
+    void anAbandonedAttemptKeepsItsTurnForAWhileAndAnAbandonedWaitGetsNone() {
+        fill(new ConnectQueue(true));
+        startedAt(0);
+
+        upstreams.remove(19).close();
+        upstreams.remove(15).close();
+        assertEquals(List.of(), startedAt(ConnectQueue.ABANDONED_TURN_NS));
+        assertEquals(List.of(14), startedAt(ConnectQueue.ABANDONED_TURN_NS + 1));
+    }
+
+    private void fill(final ConnectQueue queue) {
+        upstreams = IntStream.range(0, 20)
+                .mapToObj(index -> queue.add(listener -> start(index, listener), new Idle()))
+                .collect(Collectors.toList());
+    }
+
+    /** Polls all upstreams, and returns the numbers of those that have started. */
+    private List<Integer> startedAt(final long nowNs) {
+        order.clear();
+        upstreams.forEach(upstream -> upstream.poll(nowNs));
+        return order;
+    }
+
+    private Upstream start(final int index, final Upstream.Listener listener) {
+        order.add(index);
         started.add(listener);
         return new Idle();
     }
