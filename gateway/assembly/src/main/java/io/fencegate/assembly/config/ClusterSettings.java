@@ -26,6 +26,9 @@ public final class ClusterSettings {
     /** Six heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
     private static final String LEADER_TIMEOUT = "600ms";
 
+    /** As many as a gateway has. When a proxy dies, each of its Java clients has two sessions for a while. */
+    private static final String SEQUENCER_SESSIONS_MAX = "1024";
+
     private ClusterSettings() {}
 
     /**
@@ -77,15 +80,22 @@ public final class ClusterSettings {
                 configuration,
                 Settings.CLUSTER_MEMBERS,
                 Map.of(
-                        Settings.SEQUENCER_MEMBERS, String.join(",", nodes),
-                        Settings.GATEWAY_MEMBERS, String.join(",", gateways),
-                        Settings.CLUSTER_LEADER_TIMEOUT, LEADER_TIMEOUT,
-                        Settings.JOURNAL_DURABILITY, Settings.REPLICATED,
+                        Settings.SEQUENCER_MEMBERS,
+                        String.join(",", nodes),
+                        Settings.GATEWAY_MEMBERS,
+                        String.join(",", gateways),
+                        Settings.CLUSTER_LEADER_TIMEOUT,
+                        LEADER_TIMEOUT,
+                        Settings.SEQUENCER_SESSIONS_MAX,
+                        SEQUENCER_SESSIONS_MAX,
+                        Settings.JOURNAL_DURABILITY,
+                        Settings.REPLICATED,
                         Settings.CLIENT_SEQUENCER_ENDPOINTS,
-                                IntStream.range(0, nodes.size())
-                                        .mapToObj(node -> node + "=" + nodes.get(node))
-                                        .collect(Collectors.joining(",")),
-                        Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(String.join(",", gateways))));
+                        IntStream.range(0, nodes.size())
+                                .mapToObj(node -> node + "=" + nodes.get(node))
+                                .collect(Collectors.joining(",")),
+                        Settings.CLIENT_GATEWAY_CHANNEL,
+                        GatewayAddress.toChannel(String.join(",", gateways))));
     }
 
     private static void requireSame(

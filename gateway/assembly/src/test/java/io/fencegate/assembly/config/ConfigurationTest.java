@@ -48,6 +48,15 @@ class ConfigurationTest {
     }
 
     @Test
+    void aClusterHasSessionsForTheClientsOfAProxyWhileTheyMoveToAnother() {
+        final Configuration configuration = ClusterSettings.apply(
+                Configuration.of(Settings.all(), List.of(new Source("flag", Map.of("cluster.members", "a,b,c")))));
+
+        assertTrue(configuration.get(Settings.SEQUENCER_SESSIONS_MAX)
+                > 2 * configuration.get(Settings.PROXY_JAVA_CLIENTS));
+    }
+
+    @Test
     void anUnknownSettingIsAMistakeThatNamesItsOriginAndTheNearestName() {
         final String message = messageOf(Map.of("journal.durabilty", "disk"));
 
