@@ -43,6 +43,7 @@ final class PartitionRun implements AutoCloseable {
     private Gateway previous;
     private SupervisedServer proxy;
     private int gateways;
+    private int moves;
 
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
@@ -153,9 +154,18 @@ final class PartitionRun implements AutoCloseable {
         }
         gateway.start();
         if (isMoved) {
-            load.connect(url(WriteLoad.TIMEOUT));
+            load.connect(loadUrl(), url(WriteLoad.TIMEOUT));
         }
         followers.follow(gateway);
+    }
+
+    /** The load goes through the proxy at every other move, and one partition begins that way. */
+    private String loadUrl() {
+        if ((model.index() + moves++) % 2 == 0) {
+            return url(WriteLoad.TIMEOUT);
+        }
+        return "fencegate+tcp://127.0.0.1:" + PackagedDeployment.proxyPort(model.index()) + "?timeout="
+                + WriteLoad.TIMEOUT.toMillis() + "ms";
     }
 
     /** Returns a connection string with a timeout. */

@@ -91,15 +91,15 @@ public final class WriteLoad implements AutoCloseable {
         return logs;
     }
 
-    /** Replaces the connection. The load must be paused. */
-    public void connect(final String url) {
+    /** Replaces the connections. The job's contenders use {@code directUrl}. The load must be paused. */
+    public void connect(final String url, final String directUrl) {
         if (connection != null) {
             logs.close();
             connection.close();
         }
         connection = FencegateConnection.connect(url);
         logs.open(connection);
-        job.open(url + "&aeron-dir=" + aeronDirectory);
+        job.open(directUrl + "&aeron-dir=" + aeronDirectory);
     }
 
     /** Requires the library to report a restore once, before the next write, and replaces the logs' readers. */
