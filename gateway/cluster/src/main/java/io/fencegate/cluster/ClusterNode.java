@@ -14,6 +14,7 @@ import io.fencegate.cluster.aeron.ClusterErrors;
 import io.fencegate.cluster.aeron.TruncationDetector;
 import io.fencegate.cluster.aeron.election.BallotTimeouts;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
+import io.fencegate.cluster.aeron.election.NewTermTimeouts;
 import io.fencegate.cluster.aeron.idle.NodeIdleStrategies;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
@@ -299,8 +300,10 @@ public final class ClusterNode implements AutoCloseable {
                 message -> onTruncated(Reason.RESTART_REQUIRED, message),
                 message -> onTruncated(Reason.DIRECTORY_OUTDATED, message)));
         hosted.configure(context);
-        watchElections(context);
+        final NewTermTimeouts newTerms = new NewTermTimeouts();
+        watchElections(context, newTerms);
         consensusModule = ConsensusModule.launch(context);
+        newTerms.attach(consensusModule);
         final ClusteredServiceContainer.Context serviceContext = idleStrategies.service(contexts.container(
                 new FailStopService(
                         hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
@@ -323,7 +326,7 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Hooks into the time that Aeron reports at the end of each duty cycle, keeping any consumer set by the service.
      */
-    private void watchElections(final ConsensusModule.Context context) {
+    private void watchElections(final ConsensusModule.Context context, final NewTermTimeouts newTerms) {
         final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
         context.clusterTimeConsumerSupplier(concluded -> {
             final BallotTimeouts ballots = new BallotTimeouts(concluded);
@@ -331,6 +334,8 @@ public final class ClusterNode implements AutoCloseable {
                 final long electionState = concluded.electionStateCounter().get();
                 joinWatchdog.onDutyCycle(electionState);
                 ballots.onDutyCycle(electionState);
+                newTerms.onDutyCycle(
+                        electionState, concluded.commitPositionCounter().get(), nowMs);
             };
             return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
         });

@@ -45,6 +45,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     private final Queue<String> notices = new ConcurrentLinkedQueue<>();
     private SelfRepair repair = SelfRepair.NONE;
     private IdleMode idleMode = IdleMode.SLEEP;
+    private int sessionsMax = 20;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
     SequencerTestCluster(final int size, final Path directory) {
@@ -54,6 +55,13 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     /** With times of its own. */
     SequencerTestCluster(final int size, final Path directory, final SequencerTimings timings) {
         this(FreePorts.find("localhost", size), directory, timings, UpkeepConfig.DEFAULT);
+        startAll();
+    }
+
+    /** Three nodes with another limit on sessions. */
+    SequencerTestCluster(final Path directory, final SequencerTimings timings, final int sessionsMax) {
+        this(FreePorts.find("localhost", 3), directory, timings, UpkeepConfig.DEFAULT);
+        this.sessionsMax = sessionsMax;
         startAll();
     }
 
@@ -114,7 +122,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
                 members,
                 new NodeStorage(directory(memberId), aeronDirectory(memberId), 0, NodeStorage.SEGMENT_LENGTH_MIN),
                 timings,
-                new SequencerConfig.Load(idleMode, 20),
+                new SequencerConfig.Load(idleMode, sessionsMax),
                 new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of(KEY)),
                 upkeep);
     }
