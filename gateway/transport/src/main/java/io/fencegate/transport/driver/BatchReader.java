@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,45 +29,75 @@ final class BatchReader {
     /** The longest frame that has no payload. */
     static final int CONTROL_LENGTH_MAX = SetupFlyweight.HEADER_LENGTH;
 
-    private final UnsafeBuffer datagram = new UnsafeBuffer();
+    /** A longer datagram ends the batch. It is part of a bulk transfer, which flow control limits. */
+    static final int LENGTH_MAX = 2048;
+
+    private final UnsafeBuffer datagram = new UnsafeBuffer(new byte[LENGTH_MAX]);
     private final Function<ByteBuffer, InetSocketAddress> socket;
+    private final IntPredicate frameTypes;
     private final Handler handler;
     private final NanoClock clock;
     private boolean wasEmpty = true;
     private long readNs;
 
-    /** Does what Aeron's poller would do with a datagram, or returns false and leaves it to Aeron. */
+    /** Does what Aeron's poller would do with a datagram. */
     @FunctionalInterface
     interface Handler {
-        boolean tryHandle(int frameType, UnsafeBuffer datagram, int length, InetSocketAddress source);
+        void onDatagram(int frameType, UnsafeBuffer datagram, int length, InetSocketAddress source);
     }
 
-    BatchReader(final Function<ByteBuffer, InetSocketAddress> socket, final Handler handler, final NanoClock clock) {
+    /** Creates a reader whose handler gets the datagrams that begin with a frame of certain types. */
+    BatchReader(
+            final Function<ByteBuffer, InetSocketAddress> socket,
+            final IntPredicate frameTypes,
+            final Handler handler,
+            final NanoClock clock) {
         this.socket = socket;
+        this.frameTypes = frameTypes;
         this.handler = handler;
         this.clock = clock;
     }
 
-    /** Returns the source of the datagram that it leaves in the buffer for Aeron, or null. */
+    /**
+     * Returns the source of the datagram that it leaves in the buffer, or null if the socket was empty. Aeron gets the last
+     * one of each batch, so that its duty cycle reports work and the threads that depend on that are woken.
+     */
     InetSocketAddress receive(final ByteBuffer buffer) {
-        InetSocketAddress source = socket.apply(buffer);
-        if (source != null) {
-            final long nowNs = clock.nanoTime();
-            final int lengthMax = nowNs - readNs < SLOW_CYCLE_NS ? CONTROL_LENGTH_MAX : Integer.MAX_VALUE;
-            readNs = nowNs;
-            int left = wasEmpty ? 0 : BATCH_MAX;
-            while (left-- > 0 && source != null && buffer.position() <= lengthMax && tryHandle(buffer, source)) {
-                source = socket.apply(buffer);
-            }
-        }
+        final boolean mayHaveBacklog = !wasEmpty;
+        final InetSocketAddress source = socket.apply(buffer);
         wasEmpty = source == null;
+        if (wasEmpty) {
+            return null;
+        }
+        final long previousNs = readNs;
+        readNs = clock.nanoTime();
+        final int lengthMax = readNs - previousNs < SLOW_CYCLE_NS ? CONTROL_LENGTH_MAX : LENGTH_MAX;
+        return mayHaveBacklog ? readBatch(buffer, source, lengthMax) : source;
+    }
+
+    private InetSocketAddress readBatch(final ByteBuffer buffer, final InetSocketAddress first, final int lengthMax) {
+        InetSocketAddress source = first;
+        for (int count = 0; count < BATCH_MAX && tryCopy(buffer, lengthMax); count++) {
+            final int length = buffer.position();
+            final InetSocketAddress next = socket.apply(buffer);
+            if (next == null) {
+                wasEmpty = true;
+                buffer.clear().put(datagram.byteArray(), 0, length);
+                break;
+            }
+            handler.onDatagram(FrameDescriptor.frameType(datagram, 0), datagram, length, source);
+            source = next;
+        }
         return source;
     }
 
-    private boolean tryHandle(final ByteBuffer buffer, final InetSocketAddress source) {
-        datagram.wrap(buffer);
-        return buffer.position() >= HeaderFlyweight.MIN_HEADER_LENGTH
-                && FrameDescriptor.frameVersion(datagram, 0) == HeaderFlyweight.CURRENT_VERSION
-                && handler.tryHandle(FrameDescriptor.frameType(datagram, 0), datagram, buffer.position(), source);
+    /** Copies the buffer's datagram, and returns whether it is one for the handler. */
+    private boolean tryCopy(final ByteBuffer buffer, final int lengthMax) {
+        if (buffer.position() < HeaderFlyweight.MIN_HEADER_LENGTH || buffer.position() > lengthMax) {
+            return false;
+        }
+        datagram.putBytes(0, buffer, 0, buffer.position());
+        return FrameDescriptor.frameVersion(datagram, 0) == HeaderFlyweight.CURRENT_VERSION
+                && frameTypes.test(FrameDescriptor.frameType(datagram, 0));
     }
 }

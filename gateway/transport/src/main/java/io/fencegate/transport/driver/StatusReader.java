@@ -23,7 +23,11 @@ public final class StatusReader {
     public StatusReader(final SendChannelEndpoint endpoint, final Function<ByteBuffer, InetSocketAddress> socket) {
         this.endpoint = endpoint;
         this.socket = socket;
-        batches = new BatchReader(socket, this::tryHandle, SystemNanoClock.INSTANCE);
+        batches = new BatchReader(
+                socket,
+                type -> type == HeaderFlyweight.HDR_TYPE_SM || type == HeaderFlyweight.HDR_TYPE_RSP_SETUP,
+                this::onDatagram,
+                SystemNanoClock.INSTANCE);
     }
 
     /** Takes what Aeron passes with each status message, and offers in no other way. */
@@ -36,17 +40,14 @@ public final class StatusReader {
         return conductor == null ? socket.apply(buffer) : batches.receive(buffer);
     }
 
-    private boolean tryHandle(
+    private void onDatagram(
             final int type, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
         if (type == HeaderFlyweight.HDR_TYPE_SM) {
             status.wrap(datagram);
             endpoint.onStatusMessage(status, datagram, length, source, conductor);
-        } else if (type == HeaderFlyweight.HDR_TYPE_RSP_SETUP) {
+        } else {
             setup.wrap(datagram);
             endpoint.onResponseSetup(setup, datagram, length, source, conductor);
-        } else {
-            return false;
         }
-        return true;
     }
 }

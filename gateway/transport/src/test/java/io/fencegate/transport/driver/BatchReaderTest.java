@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.agrona.concurrent.CachedNanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Which datagrams the reader handles, and which it leaves to Aeron. */
@@ -23,13 +22,17 @@ class BatchReaderTest {
     private static final InetSocketAddress SOURCE = InetSocketAddress.createUnresolved("client", 1);
 
     private final Queue<byte[]> socket = new ArrayDeque<>();
-    private final ByteBuffer buffer = ByteBuffer.allocate(1024);
+    private final ByteBuffer buffer = ByteBuffer.allocate(2 * BatchReader.LENGTH_MAX);
     private final List<Integer> handled = new ArrayList<>();
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final BatchReader reader = new BatchReader(this::read, this::tryHandle, clock);
+    private final BatchReader reader = new BatchReader(
+            this::read,
+            type -> type == HDR_TYPE_DATA,
+            (type, datagram, length, source) -> handled.add(new DataHeaderFlyweight(datagram).sessionId()),
+            clock);
 
     @Test
-    void aBacklogIsHandledInOrderUpToAnyOtherDatagram() {
+    void aBacklogIsHandledInOrderUpToAnyOtherDatagramOrTheLast() {
         add(1, HDR_TYPE_DATA, LENGTH, 0);
         add(2, HDR_TYPE_DATA, LENGTH, 0);
         add(3, HDR_TYPE_DATA, LENGTH, 0);
@@ -37,8 +40,9 @@ class BatchReaderTest {
         add(5, HDR_TYPE_PAD, LENGTH, 0);
         add(6, HDR_TYPE_DATA, LENGTH, 1);
         add(7, HDR_TYPE_DATA, LENGTH, 0);
+        add(8, HDR_TYPE_DATA, LENGTH, 0);
 
-        for (final int left : new int[] {1, 4, 5, 6}) {
+        for (final int left : new int[] {1, 4, 5, 6, 8}) {
             assertEquals(SOURCE, reader.receive(buffer));
             assertEquals(left, new DataHeaderFlyweight(buffer).sessionId());
         }
@@ -52,13 +56,15 @@ class BatchReaderTest {
         add(2, HDR_TYPE_DATA, 2 * LENGTH, 0);
         add(3, HDR_TYPE_DATA, LENGTH, 0);
         add(4, HDR_TYPE_DATA, 3 * LENGTH, 0);
-        add(5, HDR_TYPE_PAD, 2 * LENGTH, 0);
+        add(5, HDR_TYPE_DATA, BatchReader.LENGTH_MAX + 1, 0);
+        add(6, HDR_TYPE_DATA, 4 * LENGTH, 0);
 
-        for (final int left : new int[] {1, 5}) {
+        for (final int left : new int[] {1, 5, 6}) {
             clock.advance(BatchReader.SLOW_CYCLE_NS);
             assertEquals(SOURCE, reader.receive(buffer));
             assertEquals(left, new DataHeaderFlyweight(buffer).sessionId());
         }
+        assertEquals(4 * LENGTH, buffer.position());
         assertEquals(List.of(2, 3, 4), handled);
     }
 
@@ -70,12 +76,6 @@ class BatchReaderTest {
         reader.receive(buffer);
         assertNotNull(reader.receive(buffer));
         assertEquals(BatchReader.BATCH_MAX, handled.size());
-    }
-
-    private boolean tryHandle(
-            final int type, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
-        assertEquals(buffer.position(), length);
-        return type == HDR_TYPE_DATA && handled.add(new DataHeaderFlyweight(datagram).sessionId());
     }
 
     private void add(final int sessionId, final int type, final int length, final int version) {

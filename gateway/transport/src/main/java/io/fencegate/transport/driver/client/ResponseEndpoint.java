@@ -20,7 +20,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * known.
  */
 final class ResponseEndpoint extends ReceiveChannelEndpoint {
-    private final DataReader reader = new DataReader(this, super::receive);
+    private final DataReader reader;
     private final LocalDriver driver;
     private DatagramChannel socket;
 
@@ -31,6 +31,7 @@ final class ResponseEndpoint extends ReceiveChannelEndpoint {
             final MediaDriver.Context context,
             final LocalDriver driver) {
         super(channel, dispatcher, status, context);
+        reader = new DataReader(this, context, super::receive);
         this.driver = driver;
     }
 

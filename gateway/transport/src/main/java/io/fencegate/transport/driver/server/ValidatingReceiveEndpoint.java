@@ -37,7 +37,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
 
     private final IngressValidator ingress = new IngressValidator();
     private final TermLengths termLengths = new TermLengths();
-    private final DataReader reader = new DataReader(this, super::receive);
+    private final DataReader reader;
     private final AtomicCounter dropped;
     private MessageFilter filter;
 
@@ -47,6 +47,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context) {
         super(channel, dispatcher, statusIndicator, context);
+        reader = new DataReader(this, context, super::receive);
         dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
     }
 
