@@ -300,7 +300,7 @@ public final class ClusterNode implements AutoCloseable {
                 message -> onTruncated(Reason.RESTART_REQUIRED, message),
                 message -> onTruncated(Reason.DIRECTORY_OUTDATED, message)));
         hosted.configure(context);
-        final NewTermTimeouts newTerms = new NewTermTimeouts();
+        final NewTermTimeouts newTerms = new NewTermTimeouts(context);
         watchElections(context, newTerms);
         consensusModule = ConsensusModule.launch(context);
         newTerms.attach(consensusModule);
@@ -334,8 +334,7 @@ public final class ClusterNode implements AutoCloseable {
                 final long electionState = concluded.electionStateCounter().get();
                 joinWatchdog.onDutyCycle(electionState);
                 ballots.onDutyCycle(electionState);
-                newTerms.onDutyCycle(
-                        electionState, concluded.commitPositionCounter().get(), nowMs);
+                newTerms.onDutyCycle(electionState, nowMs);
             };
             return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
         });

@@ -2,6 +2,7 @@ package io.fencegate.cluster.aeron.election;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.RecordingLog;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +23,11 @@ public final class NewTermTimeouts {
     /** A session takes a few milliseconds on an idle host. */
     private static final long EXTENSION_PER_SESSION_MS = 50;
 
+    private final ConsensusModule.Context consensus;
     private volatile Agent agent;
     private boolean wasElecting;
     private boolean isExtended;
-    private long electedPosition;
+    private long termStartPosition;
     private long extendedUntilMs;
 
     /** Aeron's private state, and the configured timeout. */
@@ -39,6 +41,11 @@ public final class NewTermTimeouts {
         }
     }
 
+    /** Takes the context with which the consensus module will be launched. */
+    public NewTermTimeouts(final ConsensusModule.Context consensus) {
+        this.consensus = consensus;
+    }
+
     /**
      * Applies to the module's elections from now on. The first one needs no extension, because it closes all sessions.
      *
@@ -50,7 +57,7 @@ public final class NewTermTimeouts {
             agent = new Agent(
                     instance,
                     field(instance, "leaderHeartbeatTimeoutNs"),
-                    module.context().leaderHeartbeatTimeoutNs(),
+                    consensus.leaderHeartbeatTimeoutNs(),
                     (Collection<?>) read(read(instance, "sessionManager"), "sessions"));
         } catch (final ReflectiveOperationException changed) {
             throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
@@ -58,19 +65,32 @@ public final class NewTermTimeouts {
     }
 
     /** Called at the end of each duty cycle. */
-    public void onDutyCycle(final long electionState, final long commitPosition, final long nowMs) {
+    public void onDutyCycle(final long electionState, final long nowMs) {
         final boolean isElecting = electionState != ElectionState.CLOSED.code();
-        if (isExtended && (isElecting || commitPosition > electedPosition || nowMs > extendedUntilMs)) {
-            isExtended = false;
-            agent.extendTimeout(0);
-        } else if (wasElecting && !isElecting && agent != null) {
-            final long extensionMs = agent.sessions().size() * EXTENSION_PER_SESSION_MS;
-            isExtended = true;
-            electedPosition = commitPosition;
-            extendedUntilMs = nowMs + extensionMs;
-            agent.extendTimeout(extensionMs);
+        if (wasElecting && !isElecting && agent != null) {
+            extend(nowMs);
         }
         wasElecting = isElecting;
+        if (isExtended && (isElecting || hasTermCommitted() || nowMs > extendedUntilMs)) {
+            isExtended = false;
+            agent.extendTimeout(0);
+        }
+    }
+
+    private void extend(final long nowMs) {
+        final RecordingLog.Entry term = consensus
+                .recordingLog()
+                .findTermEntry(consensus.leadershipTermIdCounter().get());
+        final long extensionMs = agent.sessions().size() * EXTENSION_PER_SESSION_MS;
+        isExtended = true;
+        termStartPosition = term == null ? consensus.commitPositionCounter().get() : term.termBaseLogPosition;
+        extendedUntilMs = nowMs + extensionMs;
+        agent.extendTimeout(extensionMs);
+    }
+
+    /** It is true at once for a member that rejoins a term, so that an idle cluster does not leave it extended. */
+    private boolean hasTermCommitted() {
+        return consensus.commitPositionCounter().get() > termStartPosition;
     }
 
     private static Object read(final Object owner, final String name) throws ReflectiveOperationException {
