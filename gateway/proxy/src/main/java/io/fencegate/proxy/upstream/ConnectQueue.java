@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 /**
  * Lets only a few upstreams connect to one server at a time. When a server stalls or another proxy dies, all clients
  * connect at once. If they shared the CPU, every attempt would time out and be repeated. The latest goes first, because
- * its client will wait longest for the result.
+ * its client will wait longest for the result. Every fourth turn goes to the oldest, so that none starves.
  */
 final class ConnectQueue {
     static final int CONNECTING_MAX = 4;
@@ -25,9 +25,12 @@ final class ConnectQueue {
     /** The streams of an abandoned attempt load both drivers for seconds, so it does not make room at once. */
     static final long ABANDONED_TURN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final int TURNS_PER_OLDEST = 4;
+
     private final List<Queued> connecting = new ArrayList<>();
     private final Deque<Queued> waiting = new ArrayDeque<>();
     private final boolean awaitsResponse;
+    private long turns;
 
     /** With {@code awaitsResponse}, an upstream counts as connecting until its first message. */
     ConnectQueue(final boolean awaitsResponse) {
@@ -48,7 +51,7 @@ final class ConnectQueue {
             }
         }
         while (connecting.size() < CONNECTING_MAX && !waiting.isEmpty()) {
-            final Queued next = waiting.pop();
+            final Queued next = ++turns % TURNS_PER_OLDEST == 0 ? waiting.removeLast() : waiting.pop();
             next.hasTurn = true;
             next.startNs = nowNs;
             connecting.add(next);

@@ -19,13 +19,13 @@ class ConnectQueueTest {
     private List<Upstream> upstreams;
 
     @Test
-    void theLatestStartsWhenOneHasConnectedOrIsLate() {
+    void theLatestOrEveryFourthTimeTheOldestStartsWhenOneHasConnectedOrIsLate() {
         fill(new ConnectQueue(false));
-        assertEquals(List.of(16, 17, 18, 19), startedAt(0));
+        assertEquals(List.of(0, 17, 18, 19), startedAt(0));
 
         started.get(0).onConnected(1);
-        assertEquals(List.of(15), startedAt(ConnectQueue.TURN_NS));
-        assertEquals(List.of(12, 13, 14), startedAt(ConnectQueue.TURN_NS + 1));
+        assertEquals(List.of(16), startedAt(ConnectQueue.TURN_NS));
+        assertEquals(List.of(1, 14, 15), startedAt(ConnectQueue.TURN_NS + 1));
     }
 
     @Test
@@ -36,7 +36,7 @@ class ConnectQueueTest {
         started.get(0).onConnected(1);
         assertEquals(List.of(), startedAt(1));
         started.get(0).onMessage(new UnsafeBuffer(new byte[1]), 0, 1);
-        assertEquals(List.of(15), startedAt(2));
+        assertEquals(List.of(16), startedAt(2));
     }
 
     @Test
@@ -45,9 +45,9 @@ class ConnectQueueTest {
         startedAt(0);
 
         upstreams.remove(19).close();
-        upstreams.remove(15).close();
+        upstreams.remove(16).close();
         assertEquals(List.of(), startedAt(ConnectQueue.ABANDONED_TURN_NS));
-        assertEquals(List.of(14), startedAt(ConnectQueue.ABANDONED_TURN_NS + 1));
+        assertEquals(List.of(15), startedAt(ConnectQueue.ABANDONED_TURN_NS + 1));
     }
 
     private void fill(final ConnectQueue queue) {
