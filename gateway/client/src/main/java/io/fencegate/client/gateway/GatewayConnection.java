@@ -59,9 +59,9 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
         this.assembler = new FragmentAssembler(login);
         this.responsesId = aeron.asyncAddSubscription(gateway.responseChannel(), responseStreamId);
         final String aeronDirectory = aeron.context().aeronDirectoryName();
-        this.driver = new DriverAccess(aeronDirectory);
         this.ipc = new IpcWakeUps(aeronDirectory);
         ConductorIdleStrategy.onAdding(aeron);
+        this.driver = new DriverAccess(aeronDirectory);
         driver.wake();
     }
 

@@ -143,7 +143,9 @@ public final class LocalDriver {
 
     /** Adds to the number of connections that use this driver. */
     void countConnections(final int change) {
-        connections.addAndGet(change);
+        if (connections.addAndGet(change) > POLLING_CONNECTIONS_MAX && isPolled()) {
+            handBack();
+        }
     }
 
     /** Returns whether there are so many connections or waiting threads that the driver's own thread should run it. */
