@@ -26,8 +26,8 @@ public final class ClusterSettings {
     /** Six heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
     private static final String LEADER_TIMEOUT = "600ms";
 
-    /** As many as a gateway has. When a proxy dies, each of its Java clients has two sessions for a while. */
-    private static final String SEQUENCER_SESSIONS_MAX = "1024";
+    /** When a proxy dies, each of its 200 Java clients has two sessions for a while. */
+    private static final String SEQUENCER_SESSIONS_MAX = "512";
 
     private ClusterSettings() {}
 

@@ -179,7 +179,7 @@ public final class Settings {
             ClusterSettings::parseMembers,
             "The 3 or 5 hosts of fencegate server, as host[:port],host[:port],host[:port], in the same order"
                     + " everywhere. The port is 13110 by default. It gives the defaults of sequencer.members,"
-                    + " gateway.members, journal.durability, sequencer.sessions.max (1024) and the clients' addresses.");
+                    + " gateway.members, journal.durability, sequencer.sessions.max (512) and the clients' addresses.");
 
     public static final Setting<Optional<Path>> CLUSTER_SECRET_FILE = new Setting<>(
             "cluster.secret.file",
