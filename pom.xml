@@ -61,7 +61,7 @@
         <maven.compiler.release>17</maven.compiler.release>
         <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
 
-        <!-- Placeholders in a reserved domain: the project has no public home yet. See docs/maven.md. -->
+        <!-- Placeholders in a reserved domain: the project has no public home yet. See docs/internals/publishing.md. -->
         <home.url>https://fencegate.invalid</home.url>
         <home.git>https://fencegate.invalid/fencegate.git</home.git>
         <!-- A module without public API sets this to "package", and gets a javadoc jar that says so. -->

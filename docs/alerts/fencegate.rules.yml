@@ -1,5 +1,5 @@
 # Prometheus alert rules for `fencegate stat --metrics`, scraped as the job "fencegate".
-# docs/troubleshooting.md says what to do about each.
+# docs/operate/troubleshooting.md says what to do about each.
 groups:
   - name: fencegate
     rules:

@@ -77,7 +77,7 @@
                                 </bannedDependencies>
                                 <bannedDependencies>
                                     <!-- Users of the client get these dependencies and no others. -->
-                                    <message>The client's dependency tree is pinned: see docs/architecture.md</message>
+                                    <message>The client's dependency tree is pinned: see docs/internals/architecture.md</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>

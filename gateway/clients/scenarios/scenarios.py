@@ -313,7 +313,7 @@ def examples_of_the_manual(run: Run) -> None:
     if run.kind == "asyncio":
         return  # They are among Python's.
     language, command = ("js", ["node", "--input-type=module"]) if run.kind == "node" else ("python", [sys.executable])
-    pages = (ROOT / "README.md").read_text() + (ROOT / "docs/python-and-node.md").read_text()
+    pages = (ROOT / "README.md").read_text() + (ROOT / "docs/develop/other-languages.md").read_text()
     examples = re.findall(rf"^```{language}\n(.*?)^```", pages, re.DOTALL | re.MULTILINE)
     assert len(examples) >= 2
     for example in examples:

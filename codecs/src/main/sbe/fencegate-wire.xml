@@ -7,7 +7,7 @@
                    description="The messages between clients, gateways and the sequencer"
                    byteOrder="littleEndian">
     <!--
-      docs/protocol.md describes the exchanges and the packed lists, and docs/protocol-encodings.md the checksums,
+      docs/spec/protocol.md describes the exchanges and the packed lists, and docs/spec/protocol-encodings.md the checksums,
       seals and logins.
 
       Rules of this schema:
@@ -39,7 +39,7 @@
             <type name="length" primitiveType="uint32" maxValue="1073741824"/>
             <type name="varData" primitiveType="uint8" length="0"/>
         </composite>
-        <composite name="loginEncoding" description="A part of a login; docs/protocol-encodings.md has its bytes">
+        <composite name="loginEncoding" description="A part of a login; docs/spec/protocol-encodings.md has its bytes">
             <type name="length" primitiveType="uint16" maxValue="128"/>
             <type name="varData" primitiveType="uint8" length="0"/>
         </composite>

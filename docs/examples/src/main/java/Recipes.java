@@ -4,7 +4,7 @@ import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.LeaderJob;
 import java.time.Duration;
 
-/** The code of docs/recipes.md. */
+/** Short solutions to common tasks. */
 final class Recipes {
     private Recipes() {}
 

@@ -1,4 +1,4 @@
-# Three `fencegate server` on one host, with logins and TLS. See docs/containers.md.
+# Three `fencegate server` on one host, with logins and TLS. See docs/operate/containers.md.
 name: fencegate-server
 
 x-container: &container

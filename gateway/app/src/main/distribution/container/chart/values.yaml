@@ -1,4 +1,4 @@
-# docs/kubernetes.md explains how to install and operate this chart.
+# docs/operate/containers.md explains how to install and operate this chart.
 
 # roles: sequencer nodes, gateway members and proxies run in separate pods.
 # server: each pod runs `fencegate server`. The values under "gateway" describe these pods, and each has a proxy unless

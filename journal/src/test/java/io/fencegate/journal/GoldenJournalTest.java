@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A small journal of the current format, as gateways have it on their disks, kept as text. It must be read, and written to the
- * byte; who changes the format changes its version, {@code docs/journal-format.md} and this file, which {@code -Dgolden.renew=true} writes
+ * byte; who changes the format changes its version, {@code docs/spec/journal-format.md} and this file, which {@code -Dgolden.renew=true} writes
  * anew.
  */
 @Tag("jdk")
@@ -183,7 +183,7 @@ class GoldenJournalTest {
     }
 
     private List<String> runPython(final Path generation) throws Exception {
-        final String page = Files.readString(MODULE.resolveSibling("docs/journal-format.md"));
+        final String page = Files.readString(MODULE.resolveSibling("docs/spec/journal-format.md"));
         final int begin = page.indexOf("```python\n") + "```python\n".length();
         final Path program = directory.resolve("read.py");
         Files.writeString(program, page.substring(begin, page.indexOf("```", begin)));
@@ -202,7 +202,7 @@ class GoldenJournalTest {
 
     @Test
     void thePageTellsWhereEveryFieldStands() throws IOException {
-        final String page = Files.readString(MODULE.resolveSibling("docs/journal-format.md"));
+        final String page = Files.readString(MODULE.resolveSibling("docs/spec/journal-format.md"));
         final String schema = Files.readString(MODULE.resolveSibling("codecs/src/main/sbe/fencegate-journal.xml"));
         final Matcher message = MESSAGE.matcher(schema);
         final List<String> missing = new ArrayList<>();

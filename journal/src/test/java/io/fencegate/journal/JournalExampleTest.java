@@ -15,7 +15,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example of {@code docs/audit.md}, and checks that the page shows the same code. */
+/** Runs the example of {@code docs/spec/journal-format.md}, and checks that the page shows the same code. */
 class JournalExampleTest {
     private static final Path MODULE = Path.of(System.getProperty("root.directory"), "journal");
     private static final String BEGIN = "// example: begin";
@@ -71,7 +71,9 @@ class JournalExampleTest {
         final String example = plain(test.substring(begin + BEGIN.length(), test.indexOf(END, begin)));
         assertTrue(example.contains("Replay.of("));
         assertTrue(
-                plain(Files.readString(MODULE.resolveSibling("docs/audit.md"))).contains(example), "docs/audit.md");
+                plain(Files.readString(MODULE.resolveSibling("docs/spec/journal-format.md")))
+                        .contains(example),
+                "docs/spec/journal-format.md");
     }
 
     private static String plain(final String text) {

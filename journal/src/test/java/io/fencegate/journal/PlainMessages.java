@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All messages of a journal's directory, found as {@code docs/journal-format.md} says and without the journal's code. What differs from run
+ * All messages of a journal's directory, found as {@code docs/spec/journal-format.md} says and without the journal's code. What differs from run
  * to run is left out: identity, salt, the time of a start, and the checksums that depend on them.
  */
 final class PlainMessages {

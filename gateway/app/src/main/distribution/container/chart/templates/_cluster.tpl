@@ -71,7 +71,7 @@ Refuses an upgrade that changes a cluster's size or the number of partitions, un
 {{- range $name, $value := pick .values "replicas" "partitions" }}
 {{- $before := dig "metadata" "annotations" (print "fencegate.io/" $name) "" $installed }}
 {{- if and $before (ne (int $before) (int $value)) }}
-{{- fail (printf "%s.%s is %s, and cannot change to %d while the servers run, because their data records it; see \"Grow\" in docs/kubernetes.md" (ternary "gateway" $.name (eq $.name "server")) $name $before (int $value)) }}
+{{- fail (printf "%s.%s is %s, and cannot change to %d while the servers run, because their data records it; see \"Grow\" in docs/operate/containers.md" (ternary "gateway" $.name (eq $.name "server")) $name $before (int $value)) }}
 {{- end }}
 {{- end }}
 {{- end -}}

@@ -159,7 +159,7 @@ class HealthTest {
     @Test
     void everyAlertIsTestedAndExplained() throws Exception {
         final Path tests = RULES.resolveSibling("fencegate.test.yml");
-        final String page = Files.readString(ROOT.resolve("docs/troubleshooting.md"));
+        final String page = Files.readString(ROOT.resolve("docs/operate/troubleshooting.md"));
         for (final String alert : matches("alert: (\\w+)", Files.readString(RULES))) {
             assertTrue(page.contains("| `" + alert + "` |"), alert);
             assertTrue(Files.readString(tests).contains("alertname=\"" + alert + "\""), alert);

@@ -73,7 +73,7 @@ class ExampleTest {
         assertTrue(javadoc("FencegateClient").contains(example), "javadoc of FencegateClient");
         assertTrue(javadoc("lease/LeaseKeeper").contains(keeping), "javadoc of LeaseKeeper");
         assertTrue(
-                normal(Files.readString(MODULE.resolve("../../docs/polling-client.md")))
+                normal(Files.readString(MODULE.resolve("../../docs/develop/polling-client.md")))
                         .contains(example),
                 "polling-client.md");
     }

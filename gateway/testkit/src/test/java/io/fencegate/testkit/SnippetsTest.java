@@ -19,14 +19,7 @@ class SnippetsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "README.md",
-                "docs/client.md",
-                "docs/first-project.md",
-                "docs/logs.md",
-                "docs/recipes.md",
-                "docs/testkit.md"
-            })
+            strings = {"README.md", "docs/start/first-project.md", "docs/develop/locks.md", "docs/develop/logs.md"})
     void everySnippetComesFromAnExample(final String page) throws IOException {
         final StringBuilder sources = new StringBuilder();
         try (Stream<Path> files = Files.walk(ROOT.resolve("docs/examples/src"))) {

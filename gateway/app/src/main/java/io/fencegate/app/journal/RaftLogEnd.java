@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 /**
  * Finds the journal position at which a stopped member's Raft log ends. The log makes a write durable, so after power
  * loss it may have acknowledged records that no member's journal has. The entry format is in
- * {@code docs/replication-internals.md}.
+ * {@code docs/internals/replication.md}.
  */
 final class RaftLogEnd {
     private static final int ENTRY_FORMAT = 0x4647_0201;

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 public final class RepairCommand implements Callable<Integer> {
     private static final String MEMBER_ADVICE = "if the other members are serving, stop this one, delete its directory"
             + " (gateway/nodeI) and start it: it copies the journal from them. Otherwise delete nothing, and see"
-            + " \"Recover from the loss of a majority\" in docs/recovery.md";
+            + " \"Recover from the loss of a majority\" in docs/operate/recovery.md";
 
     private final Terminal terminal;
 

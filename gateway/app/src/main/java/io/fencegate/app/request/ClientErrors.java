@@ -125,7 +125,7 @@ public final class ClientErrors {
                             + stale.fenceToken()
                             + ", so the request was refused; acquire the lock again"
                             + (stale.fenceClientId() == 0
-                                    ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/external-tokens.md"
+                                    ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/develop/external-tokens.md"
                                     : ""),
                     usual.details());
         }
@@ -144,7 +144,7 @@ public final class ClientErrors {
         return new CommandException(
                 ExitCode.REFUSED,
                 "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + detailsOf(wrongIssuer)
-                        + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/external-tokens.md",
+                        + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/develop/external-tokens.md",
                 Formats.putToken(
                                 new JsonObject()
                                         .put("verdict", wrongIssuer.verdict().name())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code docs/incident.md} in a shell, with the distribution. */
+/** Runs the commands of {@code incident.md} in a shell, with the distribution. */
 @Tag("system")
 class IncidentPageIT {
     private static final long STEP_TIMEOUT_SECONDS = 120;
@@ -25,7 +25,7 @@ class IncidentPageIT {
     @Timeout(600)
     void everyStepPrintsWhatThePageSays() throws Exception {
         final Path desk = Files.createDirectories(directory.resolve("desk"));
-        final Page page = Page.read(Packages.root().resolve("docs/incident.md"));
+        final Page page = Page.read(Packages.root().resolve("gateway/app/src/test/resources/incident.md"));
         assertTrue(page.steps().size() >= 7, "steps=" + page.steps().size());
 
         try (Shell shell = Shell.open(desk, directory.resolve("tools"), Map.of("FENCEGATE_CACHE", ""))) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the ledger of docs/logs.md, unchanged, as three processes against the distribution with a replicated gateway. */
+/** Runs the ledger of docs/develop/logs.md, unchanged, as three processes against the distribution with a replicated gateway. */
 @Tag("system")
 class LedgerIT {
     private static final int MEMBERS = 3;

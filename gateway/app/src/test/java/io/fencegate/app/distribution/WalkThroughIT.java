@@ -36,7 +36,7 @@ class WalkThroughIT {
     void everyStepPrintsWhatThePageSays() throws Exception {
         final Path desk = Files.createDirectories(directory.resolve("desk"));
         Files.copy(Packages.tarball(), desk.resolve(Packages.tarball().getFileName()));
-        final Page page = Page.read(Packages.root().resolve("docs/walkthrough.md"));
+        final Page page = Page.read(Packages.root().resolve("gateway/app/src/test/resources/walkthrough.md"));
         assertTrue(page.steps().size() >= 7, "steps=" + page.steps().size());
         final Path home = desk.resolve(Packages.name());
 

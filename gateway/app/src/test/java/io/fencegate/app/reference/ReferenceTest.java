@@ -19,7 +19,7 @@ import picocli.CommandLine;
 
 /** Checks that the generated references match the code. With {@code -Dreference.renew=true} it rewrites them first. */
 class ReferenceTest {
-    private static final Path DOCS = Path.of(System.getProperty("root.directory"), "docs");
+    private static final Path DOCS = Path.of(System.getProperty("root.directory"), "docs", "reference");
     private static final String MARKER =
             "<!-- Generated from the code by ReferenceTest. Do not edit below this line. -->\n";
     private static final String REGENERATE = "mvn -pl gateway/app -am test -Dtest=ReferenceTest"

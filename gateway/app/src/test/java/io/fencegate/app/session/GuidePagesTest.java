@@ -22,7 +22,13 @@ class GuidePagesTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"external-tokens.md", "short-lived-names.md", "partitions.md", "other-storage.md"})
+    @ValueSource(
+            strings = {
+                "develop/external-tokens.md",
+                "develop/logs.md",
+                "operate/capacity.md",
+                "develop/other-storage.md"
+            })
     void thePageShowsWhatHappens(final String page) throws Exception {
         // The shell that lock starts has to find the test's directory too.
         final String text = Files.readString(DOCS.resolve(page))

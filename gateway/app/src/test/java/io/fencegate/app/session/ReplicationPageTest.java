@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the session in {@code docs/replication.md}, and then the page's other commands on the cluster that it leaves. */
+/** Runs the session in {@code docs/operate/separate-roles.md}, and then the page's other commands on the cluster that it leaves. */
 @Tag("system")
 @Timeout(300)
 class ReplicationPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs", "replication.md");
+    private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs/operate/separate-roles.md");
     private static final String DIR = " ~/.local/state/fencegate";
 
     @TempDir

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every command of {@code docs/tour.md} against a system of its own, and compares what they print with the page. With
+ * Runs every command of {@code docs/start/tour.md} against a system of its own, and compares what they print with the page. With
  * {@code -Dsession.renew=true} it writes the page anew instead.
  */
 @Tag("system")
 @Timeout(300)
 class SessionTest {
-    private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs", "tour.md");
+    private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs/start/tour.md");
 
     @TempDir
     private Path directory;

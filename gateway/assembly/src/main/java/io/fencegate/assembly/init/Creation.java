@@ -74,7 +74,7 @@ public final class Creation {
                 ? ""
                 : "has no log, and has found no cluster to join. If this cluster is new, run fencegate server create"
                         + " on this host, with the same options. Otherwise start the other hosts, and check that the"
-                        + " volumes are mounted. If a majority has lost its data, see \"Lose a majority\" in docs/cluster.md";
+                        + " volumes are mounted. If a majority has lost its data, see \"Restore a cluster\" in docs/operate/recovery.md";
     }
 
     /** Returns whether the host is to create the journal of a gateway that is known to be new. */
@@ -112,7 +112,7 @@ public final class Creation {
 
     private static String rebuildAdvice() {
         return "has a gateway's data but no sequencer log. Start the other hosts, from which it copies the log. If a"
-                + " majority has lost theirs, see \"Lose a majority\" in docs/cluster.md: a new sequencer needs"
+                + " majority has lost theirs, see \"Restore a cluster\" in docs/operate/recovery.md: a new sequencer needs"
                 + " sequencer.grant.delay";
     }
 }

@@ -162,7 +162,7 @@ final class MemberPreparation implements Preparation.Kind {
     private Result empty() {
         if (site.node().getAsInt() == 0) {
             steps.notice("this gateway may have had a journal, so member 0 creates none and copies it from the others."
-                    + " If no member has one, see docs/recovery.md");
+                    + " If no member has one, see docs/operate/recovery.md");
         }
         return new Result(State.EMPTY, OptionalLong.empty(), false);
     }

@@ -36,7 +36,7 @@ record Explanation(String problem, String advice) {
                     "The token is below the token floor set when the gateway was restored, replaced or lost power,"
                             + " or not above the fences that it has reclaimed",
                     "Open with openOrHeal, or run fencegate raise-floor " + fenceToken
-                            + " and acquire a new lease. With an external issuer, see Change the issuer in docs/external-tokens.md.");
+                            + " and acquire a new lease. With an external issuer, see Change the issuer in docs/develop/external-tokens.md.");
         }
         return of(verdict);
     }
@@ -62,7 +62,7 @@ record Explanation(String problem, String advice) {
             case WRONG_ISSUER ->
                 new Explanation(
                         "The gateway enforces the tokens of another issuer",
-                        "Check its tokens.issuer. After a lock service was rebuilt, see Change the issuer in docs/external-tokens.md.");
+                        "Check its tokens.issuer. After a lock service was rebuilt, see Change the issuer in docs/develop/external-tokens.md.");
             case WRONG_PARTITION ->
                 new Explanation(
                         "The resource belongs to another partition than this gateway",

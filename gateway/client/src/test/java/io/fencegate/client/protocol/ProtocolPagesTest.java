@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The codes, stream IDs and doorbells of the protocol's pages and schema are those of the code. */
 class ProtocolPagesTest {
-    private static final Page PROTOCOL = Page.read("docs/protocol.md");
-    private static final Page ENCODINGS = Page.read("docs/protocol-encodings.md");
+    private static final Page PROTOCOL = Page.read("docs/spec/protocol.md");
+    private static final Page ENCODINGS = Page.read("docs/spec/protocol-encodings.md");
     private static final Page SCHEMA = Page.read("codecs/src/main/sbe/fencegate-wire.xml");
 
     @Test

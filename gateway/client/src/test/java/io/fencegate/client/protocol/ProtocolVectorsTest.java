@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The code computes the test vectors of the page on protocol encodings, from the inputs on that page. */
 class ProtocolVectorsTest {
-    private static final Page PAGE = Page.read("docs/protocol-encodings.md");
+    private static final Page PAGE = Page.read("docs/spec/protocol-encodings.md");
 
     private final String resource = PAGE.string("resource");
     private final long token = PAGE.number("token");

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class JournalSeeding implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalSeeding.class);
     private static final String ADVICE = "; start the other members. If none has a good journal, see \"Recover from the"
-            + " loss of a majority\" in docs/recovery.md";
+            + " loss of a majority\" in docs/operate/recovery.md";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three hosts, and the commands of docs/cluster.md. They end with the caller's namespaces. Not thread-safe. */
+/** Three hosts, and the commands of docs/operate/cluster.md. They end with the caller's namespaces. Not thread-safe. */
 final class Hosts {
     /** The name in the proxies' certificate. */
     static final String PROXY_NAME = "gate.example.com";

@@ -140,7 +140,7 @@ final class ChartRun {
         }
     }
 
-    /** The steps of docs/kubernetes.md. */
+    /** The steps of docs/operate/containers.md. */
     private void install(final List<Manifest> manifests, final String grantRights) {
         cluster.apply(context.chart().secrets());
         cluster.apply(manifests);

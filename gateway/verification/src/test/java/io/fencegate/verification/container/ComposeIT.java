@@ -160,7 +160,7 @@ final class ComposeIT {
 
     /** Loses every member's volume, and follows the page on Kubernetes. */
     private void backUpAndRestore(final Image image) throws Exception {
-        assertContains(Files.readString(Image.ROOT.resolve("docs/kubernetes.md")), BACK_UP, RESTORE);
+        assertContains(Files.readString(Image.ROOT.resolve("docs/operate/containers.md")), BACK_UP, RESTORE);
         exec("gateway-0", List.of("sh", "-c", "(" + BACK_UP + ") >/tmp/backup.tar"))
                 .succeed();
         stop(GATEWAYS);
@@ -176,7 +176,8 @@ final class ComposeIT {
 
     /** Follows the same page. The name "orders" moves to the second partition. */
     private void grow(final Image image) throws Exception {
-        assertContains(Files.readString(Image.ROOT.resolve("docs/kubernetes.md")), SPLIT, KEEP_FIRST, PACK_SECOND);
+        assertContains(
+                Files.readString(Image.ROOT.resolve("docs/operate/containers.md")), SPLIT, KEEP_FIRST, PACK_SECOND);
         awaitEqualJournals();
         stop(List.of("proxy"));
         stop(GATEWAYS);

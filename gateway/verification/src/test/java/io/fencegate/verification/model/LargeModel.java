@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The model in more than ten million states: too long for every build, so its name is none that the build looks for. Run by
- * command, see {@code docs/testing.md}.
+ * command, see {@code docs/internals/testing.md}.
  */
 class LargeModel {
     private static final Duration TIME_LIMIT = Duration.ofHours(3);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Both clusters, the proxy and the clients behind WireGuard, as docs/security.md sets it up. */
+/** Both clusters, the proxy and the clients behind WireGuard, as docs/operate/security.md sets it up. */
 @Tag("system")
 @ExtendWith(SharedClassData.class)
 class WireGuardIT {

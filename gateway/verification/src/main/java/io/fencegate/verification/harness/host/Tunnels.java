@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A WireGuard tunnel between every two hosts, set up as docs/security.md shows. The daemons end with the caller's PID
+ * A WireGuard tunnel between every two hosts, set up as docs/operate/security.md shows. The daemons end with the caller's PID
  * namespace. Not thread-safe.
  */
 public final class Tunnels {
