@@ -72,6 +72,15 @@ class LockTest {
         assertEquals(0, free.exitCode(), "the lease was released: " + free.err());
     }
 
+    @Test
+    void aProgramReachesTheSameServersAsTheUrlFlag() throws Exception {
+        final String url = "fencegate:local?dir=" + system;
+        try (Spawned lock = lock("url", "30s", "echo \"$FENCEGATE_URL\"", "--url", url)) {
+            assertEquals(url, lock.line());
+            assertEquals(0, lock.awaitExit(), lock.err());
+        }
+    }
+
     /** The byte is ASCII or Latin-1, which take different ways into the program. */
     @ParameterizedTest
     @ValueSource(strings = {"e", "\\351"})

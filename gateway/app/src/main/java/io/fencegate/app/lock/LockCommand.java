@@ -11,6 +11,7 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
@@ -40,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
             "CMD inherits the standard streams but no other open files. It gets the caller's environment, plus"
-                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. If the lease is lost, or cannot"
+                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default, and any --url as"
+                    + " FENCEGATE_URL. If the lease is lost, or cannot"
                     + " be confirmed for a full time to live, CMD and its descendants get SIGTERM, then SIGKILL after"
                     + " --grace.",
             "",
@@ -175,7 +177,8 @@ public final class LockCommand extends LeasingCommand {
         if (unopened != null) {
             terminal()
                     .printNotice("could not open the resource at the gateway before starting CMD: "
-                            + unopened.getMessage() + " CMD starts anyway; its first write raises the fence.");
+                            + unopened.getMessage().replaceFirst("\\.$", "")
+                            + ". CMD starts anyway; its first write raises the fence.");
         }
         return kept;
     }
@@ -260,8 +263,11 @@ public final class LockCommand extends LeasingCommand {
     private int run(
             final FencegateClient client, final KeptLease kept, final SignalForwarder signals, final ProcessTree tree) {
         final Lease lease = kept.keeper().lease();
-        final UserCommand leased =
-                program.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
+        final UserCommand leased = urlFlag()
+                .map(url -> program.with(ConnectionString.VARIABLE, url))
+                .orElse(program)
+                .with(TICKET_VARIABLE, lease.ticket())
+                .with("FENCEGATE_TOKEN", Long.toString(lease.token()));
         final SupervisedProcess process;
         try {
             process =

@@ -157,6 +157,11 @@ public abstract class ClientCommand implements Callable<Integer> {
         return login().principal().name();
     }
 
+    /** Returns the value of {@code --url}, which may contain a secret. */
+    protected final Optional<String> urlFlag() {
+        return options.urlFlag();
+    }
+
     /** Returns the TTL in the connection string. */
     protected final Optional<String> ttlOfUrl() {
         return options.ttl();
@@ -390,7 +395,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "Fencegate is not running in dir=" + options.directory(terminal)
-                            + "; start it with: fencegate up, or select a running system with --dir, --config or "
+                            + "; start it with: fencegate up, or select a running system with --url, --dir, --config or "
                             + (target != Target.GATEWAY
                                     ? "--sequencer"
                                     : "--gateway (aeron:ipc also needs --aeron-dir)"));
