@@ -81,7 +81,7 @@ class ServerTest {
 
         stop();
         IntStream.range(0, HOSTS).forEach(host -> IoUtil.delete(dataOf(host).toFile(), false));
-        final Spawned first = start("server", 0);
+        final Spawned first = start("server --listen 127.0.0.1:" + proxyPort, 0);
         start("server", 1).awaitErr("member0=EMPTY member2=");
         final String shared = secret;
         secret = directory.resolve("other").toString();
@@ -91,6 +91,7 @@ class ServerTest {
         assertEquals(2, processes.get(processes.size() - 1).awaitExit());
         start("server", 2).awaitErr("member0=EMPTY member1=EMPTY");
         first.awaitErr("run fencegate server create");
+        awaitStatus(3, "127.0.0.1:" + proxyPort + "  STARTING");
         // A cluster would form within a second of that.
         assertEquals(3, run("acquire orders --timeout 4s").exitCode());
     }

@@ -68,6 +68,11 @@ public final class ProcessMetrics implements AutoCloseable {
         return check.read();
     }
 
+    /** Returns whether this process is {@code fencegate server}. */
+    boolean isHost() {
+        return isHost;
+    }
+
     /** Returns the state of a server of this process that has no counters now. Any thread. */
     String stateOfMissing() {
         if (components.isStopping()) {

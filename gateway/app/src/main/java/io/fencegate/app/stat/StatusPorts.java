@@ -159,14 +159,25 @@ public final class StatusPorts implements AutoCloseable {
                     sequencer,
                     "gateway",
                     gateway);
-            final List<Map<String, String>> servers = metrics.read().stream()
-                    .filter(server -> !server.role().equals("driver"))
-                    .map(this::fieldsOf)
-                    .toList();
-            report = new StatusReport(process, servers).format().getBytes(StandardCharsets.US_ASCII);
+            report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
             reportedNs = System.nanoTime();
         }
         return report;
+    }
+
+    /** A host starts its proxy last, and is not ready without it. */
+    private List<Map<String, String>> servers() {
+        final List<Map<String, String>> servers = metrics.read().stream()
+                .filter(server -> !server.role().equals("driver"))
+                .map(this::fieldsOf)
+                .collect(Collectors.toCollection(ArrayList::new));
+        final String listen = configuration.text(Settings.PROXY_LISTEN);
+        if (metrics.isHost()
+                && !listen.isEmpty()
+                && servers.stream().noneMatch(server -> server.get("role").equals(ProxyStats.ROLE))) {
+            servers.add(Map.of("role", ProxyStats.ROLE, "state", metrics.stateOfMissing(), "listen", listen));
+        }
+        return servers;
     }
 
     private Map<String, String> fieldsOf(final ServerStats server) {
