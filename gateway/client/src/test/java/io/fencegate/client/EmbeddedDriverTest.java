@@ -5,21 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.codecs.wakeup.DriverAccess;
-import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who may enter a driver's directory, and which thread runs the driver. */
 class EmbeddedDriverTest {
+    private final ThreadLocal<Boolean> hasReadClock = new ThreadLocal<>();
+
     /** Tickets and payloads pass through its files. */
     @Test
     void onlyItsUserCanEnterTheDirectory() throws IOException {
@@ -31,44 +32,35 @@ class EmbeddedDriverTest {
     }
 
     @Test
-    @Timeout(60)
-    void manyConnectionsLeaveTheDriverToItsOwnThread() throws InterruptedException {
-        try (MediaDriver driver = EmbeddedDriver.launch();
+    void manyConnectionsLeaveTheDriverToItsOwnThread(@TempDir final Path directory) {
+        final MediaDriver.Context context = new MediaDriver.Context()
+                .aeronDirectoryName(directory.resolve("driver").toString())
+                .nanoClock(this::readClock);
+        try (MediaDriver driver = EmbeddedDriver.launch(context);
                 DriverAccess first = new DriverAccess(driver.aeronDirectoryName())) {
-            final LocalDriver local =
-                    LocalDriver.find(driver.aeronDirectoryName()).orElseThrow();
-            assertTrue(pollsUntil(first, local::isPolled));
+            Await.until(() -> runsDriver(first));
 
             final List<DriverAccess> others = Stream.generate(() -> new DriverAccess(driver.aeronDirectoryName()))
                     .limit(100)
                     .toList();
             try {
-                assertTrue(pollsUntil(first, () -> isNeverPolled(first, local)));
+                assertTrue(IntStream.range(0, 100_000).noneMatch(poll -> runsDriver(first)));
             } finally {
                 CloseHelper.closeAll(others);
             }
-            assertTrue(pollsUntil(first, local::isPolled));
+            Await.until(() -> runsDriver(first));
         }
     }
 
-    /** A pause of this thread also ends the driver's standby, but only until the next polls. */
-    private static boolean isNeverPolled(final DriverAccess connection, final LocalDriver local) {
-        for (int i = 0; i < 200 && !local.isPolled(); i++) {
-            connection.poll();
-            LockSupport.parkNanos(1_000_000);
-        }
-        return !local.isPolled();
+    /** Each duty cycle of the driver reads the clock. */
+    private long readClock() {
+        hasReadClock.set(true);
+        return System.nanoTime();
     }
 
-    private static boolean pollsUntil(final DriverAccess connection, final BooleanSupplier condition)
-            throws InterruptedException {
-        for (int i = 0; i < 15_000; i++) {
-            connection.poll();
-            if (condition.getAsBoolean()) {
-                return true;
-            }
-            Thread.sleep(1);
-        }
-        return false;
+    private boolean runsDriver(final DriverAccess connection) {
+        hasReadClock.set(false);
+        connection.poll();
+        return hasReadClock.get();
     }
 }
