@@ -99,7 +99,7 @@ public final class ConfigurationOptions {
         sources.add(Source.texts("--set", settings));
         sources.add(new Source("flag", flags));
         NativeDirectory.choose(terminal.environment(), directory(terminal));
-        final Configuration configuration = validate(sources);
+        final Configuration configuration = validate(sources, endpoints);
         for (final Setting<?> setting : configuration.settings()) {
             if (ValueSyntax.isLiteralPath(setting.name(), configuration.text(setting))) {
                 terminal.printNotice(
@@ -157,11 +157,12 @@ public final class ConfigurationOptions {
         }
     }
 
-    private static Configuration validate(final List<Source> sources) {
+    private static Configuration validate(final List<Source> sources, final List<Source> endpoints) {
         final Properties before = (Properties) System.getProperties().clone();
         try {
             AeronSettings.apply(sources);
-            final Configuration configuration = ClusterSettings.apply(Configuration.of(Settings.all(), sources));
+            final Configuration configuration =
+                    ClusterSettings.apply(Configuration.of(Settings.all(), sources), endpoints);
             ConfigurationValidator.check(configuration);
             return configuration;
         } catch (final ConfigurationException invalid) {

@@ -9,6 +9,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,36 @@ class ConnectionStringOptionTest {
         assertTrue(assertThrows(CommandException.class, () -> read("fencgate://a"))
                 .getMessage()
                 .contains("FENCEGATE_URL"));
+    }
+
+    @Test
+    void theSettingsOfAClusterOverrideTheVariable() {
+        final Configuration configuration = read(
+                "fencegate://a?gateway=g&credentials=/app.login&timeout=1s",
+                "--set=cluster.members=x,y,z",
+                "--set=cluster.secret.file=/cluster.secret");
+        assertReachesTheCluster(configuration);
+        assertEquals("/cluster.secret", configuration.text(Settings.CLIENT_CREDENTIALS_FILE));
+        assertEquals(1_000, configuration.get(Settings.CLIENT_TIMEOUT));
+    }
+
+    @Test
+    void theSettingsOfAClusterOverrideALocalServer(@TempDir final Path directory) throws IOException {
+        new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
+        assertReachesTheCluster(read("fencegate:local?dir=" + directory, "--set=cluster.members=x,y,z"));
+    }
+
+    @Test
+    void theUrlFlagOverridesTheSettingsOfACluster() {
+        final Configuration configuration = read("fencegate://a", "--url=fencegate://b", "--set=cluster.members=x,y,z");
+        assertEquals("0=b:13110", configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+    }
+
+    private static void assertReachesTheCluster(final Configuration configuration) {
+        assertEquals("0=x:13110,1=y:13110,2=z:13110", configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+        assertEquals(
+                GatewayAddress.toChannel("x:13140,y:13140,z:13140"),
+                configuration.get(Settings.CLIENT_GATEWAY_CHANNEL));
     }
 
     private static Configuration read(final String variable, final String... args) {

@@ -37,7 +37,18 @@ public final class ClusterSettings {
      * @throws ConfigurationException if another setting lists different members
      */
     public static Configuration apply(final Configuration configuration) {
-        return withSecret(withMembers(configuration));
+        return apply(configuration, List.of());
+    }
+
+    /**
+     * Returns the configuration with the derived settings, which also replace those of some sources.
+     *
+     * @param fallbacks sources that apply only if nothing else names the servers, such as {@code FENCEGATE_URL}
+     * @throws ConfigurationException if another setting lists different members
+     */
+    public static Configuration apply(final Configuration configuration, final List<Source> fallbacks) {
+        final List<String> replaceable = fallbacks.stream().map(Source::origin).toList();
+        return withSecret(withMembers(configuration, replaceable), replaceable);
     }
 
     /** Returns whether the user has left a setting to its default or to the profile. */
@@ -65,7 +76,7 @@ public final class ClusterSettings {
         return List.copyOf(members);
     }
 
-    private static Configuration withMembers(final Configuration configuration) {
+    private static Configuration withMembers(final Configuration configuration, final List<String> replaceable) {
         final List<String> nodes = configuration.get(Settings.CLUSTER_MEMBERS);
         if (nodes.isEmpty()) {
             return configuration;
@@ -78,6 +89,7 @@ public final class ClusterSettings {
         requireSame(configuration, Settings.GATEWAY_MEMBERS, gateways);
         return withDefaults(
                 configuration,
+                replaceable,
                 Settings.CLUSTER_MEMBERS,
                 Map.of(
                         Settings.SEQUENCER_MEMBERS,
@@ -107,13 +119,14 @@ public final class ClusterSettings {
         }
     }
 
-    private static Configuration withSecret(final Configuration configuration) {
+    private static Configuration withSecret(final Configuration configuration, final List<String> replaceable) {
         if (configuration.get(Settings.CLUSTER_SECRET_FILE).isEmpty()) {
             return configuration;
         }
         final String file = configuration.text(Settings.CLUSTER_SECRET_FILE);
         return withDefaults(
                 configuration,
+                replaceable,
                 Settings.CLUSTER_SECRET_FILE,
                 Map.of(
                         Settings.SEAL_KEY_FILE, file,
@@ -125,9 +138,14 @@ public final class ClusterSettings {
     }
 
     private static Configuration withDefaults(
-            final Configuration configuration, final Setting<?> origin, final Map<Setting<?>, String> derived) {
+            final Configuration configuration,
+            final List<String> replaceable,
+            final Setting<?> origin,
+            final Map<Setting<?>, String> derived) {
         final Map<Setting<?>, String> unset = new HashMap<>(derived);
-        unset.keySet().removeIf(setting -> !isUnset(configuration, setting));
+        unset.keySet()
+                .removeIf(setting ->
+                        !isUnset(configuration, setting) && !replaceable.contains(configuration.origin(setting)));
         return configuration.with(unset, origin.name());
     }
 }
