@@ -73,10 +73,11 @@ class LockTest {
     }
 
     @Test
-    void aProgramReachesTheSameServersAsTheUrlFlag() throws Exception {
-        final String url = "fencegate:local?dir=" + system;
-        try (Spawned lock = lock("url", "30s", "echo \"$FENCEGATE_URL\"", "--url", url)) {
-            assertEquals(url, lock.line());
+    void aProgramKeepsItsOwnConnectionString() throws Exception {
+        final String own = "fencegate+tls://another-cluster";
+        final String[] args = {"lock", "url", "--url=fencegate:local?dir=" + system, "--", "printenv", "FENCEGATE_URL"};
+        try (Spawned lock = Spawned.start(directory, Map.of("FENCEGATE_URL", own), args)) {
+            assertEquals(own, lock.line());
             assertEquals(0, lock.awaitExit(), lock.err());
         }
     }

@@ -11,7 +11,6 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
@@ -41,8 +40,7 @@ import picocli.CommandLine.Parameters;
             "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
             "CMD inherits the standard streams but no other open files. It gets the caller's environment, plus"
-                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default, and any --url as"
-                    + " FENCEGATE_URL. If the lease is lost, or cannot"
+                    + " FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default. If the lease is lost, or cannot"
                     + " be confirmed for a full time to live, CMD and its descendants get SIGTERM, then SIGKILL after"
                     + " --grace.",
             "",
@@ -263,11 +261,8 @@ public final class LockCommand extends LeasingCommand {
     private int run(
             final FencegateClient client, final KeptLease kept, final SignalForwarder signals, final ProcessTree tree) {
         final Lease lease = kept.keeper().lease();
-        final UserCommand leased = urlFlag()
-                .map(url -> program.with(ConnectionString.VARIABLE, url))
-                .orElse(program)
-                .with(TICKET_VARIABLE, lease.ticket())
-                .with("FENCEGATE_TOKEN", Long.toString(lease.token()));
+        final UserCommand leased =
+                program.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
         final SupervisedProcess process;
         try {
             process =

@@ -157,11 +157,6 @@ public abstract class ClientCommand implements Callable<Integer> {
         return login().principal().name();
     }
 
-    /** Returns the value of {@code --url}, which may contain a secret. */
-    protected final Optional<String> urlFlag() {
-        return options.urlFlag();
-    }
-
     /** Returns the TTL in the connection string. */
     protected final Optional<String> ttlOfUrl() {
         return options.ttl();

@@ -159,10 +159,6 @@ public final class ClientOptions {
                 .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
     }
 
-    Optional<String> urlFlag() {
-        return Optional.ofNullable(urlText);
-    }
-
     /** Returns whether the connection string came from {@code --url}, which overrides the settings. */
     boolean hasUrlFlag() {
         return urlText != null;
