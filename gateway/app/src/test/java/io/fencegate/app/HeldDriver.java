@@ -15,11 +15,13 @@ final class HeldDriver implements AutoCloseable {
     private final MappedByteBuffer mapped;
     private final ManyToOneRingBuffer commands;
     private long lastClaimPosition;
+    private long claimsEndPosition;
 
     HeldDriver(final String aeronDirectory) {
         mapped = IoUtil.mapExistingFile(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), "cnc");
         commands = new ManyToOneRingBuffer(
                 CncFileDescriptor.createToDriverBuffer(mapped, CncFileDescriptor.createMetaDataBuffer(mapped)));
+        claimsEndPosition = commands.producerPosition();
     }
 
     /** Holds it up unless it already is. */
@@ -29,12 +31,14 @@ final class HeldDriver implements AutoCloseable {
 
     /**
      * Keeps a second claim behind the one that holds the driver up. The driver times them out one after the other, so a
-     * command waits for a whole timeout whenever it comes. Call it again in each timeout.
+     * command waits for a whole timeout whenever it comes. Call it again in each timeout. Once a client has sent a
+     * command, it claims no more: that would be a second killed process, which holds up the client's next command.
      */
     boolean holdUpForAWholeTimeout() {
-        while (commands.consumerPosition() >= lastClaimPosition) {
-            lastClaimPosition = commands.producerPosition();
+        while (commands.consumerPosition() >= lastClaimPosition && commands.producerPosition() == claimsEndPosition) {
+            lastClaimPosition = claimsEndPosition;
             commands.tryClaim(1, Long.BYTES);
+            claimsEndPosition = commands.producerPosition();
         }
         return true;
     }
