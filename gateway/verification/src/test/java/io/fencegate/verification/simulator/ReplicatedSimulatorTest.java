@@ -32,7 +32,7 @@ class ReplicatedSimulatorTest {
     private static final long FIRST_SEED = 201;
 
     @Test
-    @Timeout(300)
+    @Timeout(SeedAssertions.TIMEOUT_S)
     void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
         final SeedTotals totals = assertSeedsPass(SimulationMode.REPLICATED, FIRST_SEED, SEEDS);
 

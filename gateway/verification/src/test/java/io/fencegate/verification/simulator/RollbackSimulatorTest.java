@@ -21,7 +21,7 @@ class RollbackSimulatorTest {
 
     @ParameterizedTest(name = "replicated={0}")
     @ValueSource(booleans = {false, true})
-    @Timeout(300)
+    @Timeout(SeedAssertions.TIMEOUT_S)
     void everyPropertyHoldsForManySeeds(final boolean isReplicated) throws InterruptedException {
         final SimulationMode mode = SimulationMode.of(isReplicated, true);
         final SeedTotals totals = assertSeedsPass(mode, 1, isReplicated ? SEEDS_REPLICATED : SEEDS);
