@@ -17,22 +17,38 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * <p>JUnit creates one instance for each directory, and closes it after deleting that. Closing deletes the witnesses
  * that killed gateways have left in {@code /dev/shm} for journals in the directory.
  */
-public final class MemoryTempDirFactory implements TempDirFactory {
+public sealed class MemoryTempDirFactory implements TempDirFactory {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long FREE_SPACE_MIN = 4L << 30;
-    private static final boolean USES_MEMORY = !Boolean.getBoolean("tests.full") && isMemoryUsable();
+    private static final boolean IS_MEMORY_USABLE = isMemoryUsable();
     private static final String WITNESS_PREFIX = "fencegate-witness-";
 
     /** The offset of the journal's path in a witness. */
     private static final int JOURNAL_AT = 32;
 
+    private final boolean usesMemory;
     private Path realPath;
+
+    /** For a test that needs a tmpfs: it uses {@code /dev/shm} with {@code -Pfull} too. */
+    public static final class InEveryProfile extends MemoryTempDirFactory {
+        public InEveryProfile() {
+            super(true);
+        }
+    }
+
+    public MemoryTempDirFactory() {
+        this(!Boolean.getBoolean("tests.full"));
+    }
+
+    private MemoryTempDirFactory(final boolean prefersMemory) {
+        usesMemory = prefersMemory && IS_MEMORY_USABLE;
+    }
 
     @Override
     public Path createTempDirectory(final AnnotatedElementContext element, final ExtensionContext extension)
             throws IOException {
         final Path directory =
-                USES_MEMORY ? Files.createTempDirectory(MEMORY, "junit-") : Files.createTempDirectory("junit-");
+                usesMemory ? Files.createTempDirectory(MEMORY, "junit-") : Files.createTempDirectory("junit-");
         realPath = directory.toRealPath();
         return directory;
     }

@@ -23,6 +23,7 @@ import io.fencegate.journal.recovery.EntryView;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.MemoryTempDirFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ class CeilingWireTest {
     private static final int WAITING = 6;
     private static final long FIRST = Token.of(1, 1);
 
-    @TempDir
+    @TempDir(factory = MemoryTempDirFactory.InEveryProfile.class)
     private Path directory;
 
     private WireFixture fixture;

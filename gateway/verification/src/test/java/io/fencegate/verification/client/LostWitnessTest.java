@@ -25,6 +25,7 @@ import io.fencegate.journal.fencelog.StoredCeiling;
 import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.MemoryTempDirFactory;
 import io.fencegate.verification.parts.Nodes;
 import io.fencegate.verification.parts.SmallServers;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class LostWitnessTest {
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
-    @TempDir
+    @TempDir(factory = MemoryTempDirFactory.InEveryProfile.class)
     private Path directory;
 
     private JournalDirectory journal;
