@@ -32,7 +32,7 @@ class ReplicatedSimulatorTest {
     private static final long FIRST_SEED = 201;
 
     @Test
-    @Timeout(SeedAssertions.TIMEOUT_S)
+    @Timeout(300)
     void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
         final SeedTotals totals = assertSeedsPass(SimulationMode.REPLICATED, FIRST_SEED, SEEDS);
 

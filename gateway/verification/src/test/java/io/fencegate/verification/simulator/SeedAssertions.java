@@ -3,6 +3,7 @@ package io.fencegate.verification.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.simulator.environment.FaultKind;
@@ -14,11 +15,7 @@ import java.util.Set;
 
 /** The assertions that the tests of all simulation modes share. */
 final class SeedAssertions {
-    /** The timeout of a test that runs many seeds. Other tests share its cores. */
-    static final long TIMEOUT_S = 1800;
-
-    /** A run in which no seed finishes for this long is stuck. */
-    private static final long STALL_MAX_MS = 120_000;
+    private static final long TIME_MAX_MS = 240_000;
 
     private SeedAssertions() {}
 
@@ -28,11 +25,9 @@ final class SeedAssertions {
         final SeedRun run = new SeedRun(mode, from, seeds);
         run.start(Runtime.getRuntime().availableProcessors());
 
-        long finished = 0;
-        while (!run.await(STALL_MAX_MS)) {
-            assertNotEquals(finished, run.totals().seeds(), "the run is stuck after " + finished + " seeds");
-            finished = run.totals().seeds();
-        }
+        assertTrue(
+                run.await(TIME_MAX_MS),
+                () -> "seeds run in time: " + run.totals().seeds());
         assertNull(run.broken(), () -> String.join("\n", FailureReport.of(run.broken())));
         assertEquals(seeds, run.totals().seeds());
         return run.totals();

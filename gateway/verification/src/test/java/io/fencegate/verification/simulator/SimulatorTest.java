@@ -21,7 +21,7 @@ class SimulatorTest {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 400;
 
     @Test
-    @Timeout(SeedAssertions.TIMEOUT_S)
+    @Timeout(300)
     void everyPropertyHoldsForManySeeds() throws InterruptedException {
         final SeedTotals totals = assertSeedsPass(SimulationMode.SINGLE, 1, SEEDS);
 

@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway that checks in keeps its guarantees while its directory and the sequencer are rolled back. */
 @Tag("system")
-class RollbackSimulatorTest {
+class RollbackSimulatorIT {
     private static final long SEEDS = TestForm.IS_FULL ? 2000 : 150;
     private static final long SEEDS_REPLICATED = TestForm.IS_FULL ? 300 : 30;
 
     @ParameterizedTest(name = "replicated={0}")
     @ValueSource(booleans = {false, true})
-    @Timeout(SeedAssertions.TIMEOUT_S)
+    @Timeout(300)
     void everyPropertyHoldsForManySeeds(final boolean isReplicated) throws InterruptedException {
         final SimulationMode mode = SimulationMode.of(isReplicated, true);
         final SeedTotals totals = assertSeedsPass(mode, 1, isReplicated ? SEEDS_REPLICATED : SEEDS);
