@@ -30,6 +30,10 @@ final class SimulatedDisk implements AutoCloseable {
 
     /** Switches it on, and mounts an empty file system below an empty directory. */
     SimulatedDisk(final Path directory) {
+        this(directory, "has_journal");
+    }
+
+    private SimulatedDisk(final Path directory, final String features) {
         server = directory.resolve("server");
         files = directory.resolve("files");
         final Path store = directory.resolve("store");
@@ -43,8 +47,16 @@ final class SimulatedDisk implements AutoCloseable {
         } catch (final IOException failed) {
             throw new CommandException(ExitCode.USAGE, "cannot create the simulated disk: " + failed.getMessage());
         }
-        Shell.run("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0", disk());
+        Shell.run("mkfs.ext4", "-q", "-F", "-N", "4096", "-O", features, "-E", "nodiscard,lazy_itable_init=0", disk());
         mount();
+    }
+
+    /**
+     * Returns a disk whose ext4 has no journal, so that a failed flush is reported only to the caller of the sync. With
+     * a journal, ext4's own commit can fail first, and turn the file system read-only under any write.
+     */
+    static SimulatedDisk withoutJournal(final Path directory) {
+        return new SimulatedDisk(directory, "^has_journal");
     }
 
     /** The kernel finds its file system at the other end of the server's standard input. */

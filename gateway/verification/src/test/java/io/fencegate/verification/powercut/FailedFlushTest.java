@@ -30,7 +30,7 @@ class FailedFlushTest {
                 obstacle == null, () -> "SKIPPED, no disk was worn: this machine does not let us mount: " + obstacle);
         final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
         try (ClassPathDeployment deployment = ClassPathDeployment.open(null, "fencegate-worn-");
-                SimulatedDisk disk = new SimulatedDisk(deployment.root());
+                SimulatedDisk disk = SimulatedDisk.withoutJournal(deployment.root());
                 GatewayHost host = new GatewayHost(deployment, settings);
                 Workload workload = new Workload(host, 1, 16)) {
             host.begin(disk.files().resolve("journal"));
@@ -42,11 +42,7 @@ class FailedFlushTest {
                     CommandException.class,
                     () -> Await.working(workload::write, () -> !host.isReady(), "the end of the gateway"));
             assertTrue(ended.getMessage().contains("it ended with exit code 5"), ended.getMessage());
-            // If another file meets the error first, ext4 has turned read-only by the time of the journal's flush.
-            assertTrue(
-                    ended.getMessage().contains("Input/output error")
-                            || ended.getMessage().matches("(?s).*cannot be synced.*Read-only file system.*"),
-                    ended.getMessage());
+            assertTrue(ended.getMessage().contains("Input/output error"), ended.getMessage());
         }
     }
 }
