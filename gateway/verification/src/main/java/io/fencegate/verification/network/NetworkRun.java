@@ -126,7 +126,8 @@ final class NetworkRun {
         deployment.tlsProxies().ifPresent(TlsProxies::killUsed);
         fault.kind().inject(new Injection(deployment, workload, random, fault.service(), target, failover));
         final long removedNs = System.nanoTime();
-        workload.awaitService();
+        SessionPriority.whileRaised(startingSessions(), workload::awaitService);
+        final long servedNs = System.nanoTime();
         deployment.awaitCaughtUp();
         // Progress counts from the end of the previous fault, so this rarely waits, and the next check covers this one.
         workload.awaitProgress();
@@ -135,6 +136,7 @@ final class NetworkRun {
         final ResultLine line = new ResultLine()
                 .with("member", target.toString())
                 .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs))
+                .with("servedMs", TimeUnit.NANOSECONDS.toMillis(servedNs - removedNs))
                 .with("recoveryMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - removedNs));
         if (fault.hitsLeader() && !failover.isEmpty()) {
             final long resumedMs = TimeUnit.NANOSECONDS.toMillis(
@@ -146,6 +148,14 @@ final class NetworkRun {
         }
         deployment.members().forEach(member -> member.takeExits().forEach(code -> line.with(member + ".exit", code)));
         terminal.printNotice(step + ": " + line.line(false));
+    }
+
+    /** A member that starts would have the cores of its own host. Here it competes with a dozen JVMs. */
+    private List<Long> startingSessions() {
+        return deployment.members().stream()
+                .filter(member -> member.isAlive() && !member.isReady())
+                .map(member -> member.process().pid())
+                .toList();
     }
 
     /** Followers stop first, so that no election adds to some of the journals only. */

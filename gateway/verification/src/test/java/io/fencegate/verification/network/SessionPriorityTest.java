@@ -1,0 +1,68 @@
+package io.fencegate.verification.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fencegate.verification.harness.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SessionPriorityTest {
+    private Process process;
+
+    /** The process is slow to leave this one's session. */
+    @BeforeEach
+    void start() throws IOException {
+        assumeTrue(
+                Shell.tryRun("setsid", "--wait", "sh", "-c", "echo -1 > /proc/self/autogroup"),
+                "SKIPPED: raising a session's priority needs root and a kernel with autogroups");
+        process = new ProcessBuilder("sh", "-c", "sleep 0.3; exec setsid sleep 60").start();
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (process != null) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void raisesOnlyTheNewSessionAndOnlyDuringTheAction() {
+        final long self = ProcessHandle.current().pid();
+        final int own = nice(self);
+        final List<Integer> during = new ArrayList<>();
+
+        SessionPriority.whileRaised(
+                List.of(process.pid()), () -> during.addAll(List.of(nice(process.pid()), nice(self))));
+
+        assertEquals(List.of(-6, own), during);
+        assertEquals(0, nice(process.pid()));
+    }
+
+    @Test
+    void passesOnTheFailureOfAnActionDuringWhichTheProcessEnded() {
+        assertThrows(
+                IllegalStateException.class,
+                () -> SessionPriority.whileRaised(List.of(process.pid()), () -> {
+                    process.destroyForcibly().onExit().join();
+                    throw new IllegalStateException("no service");
+                }));
+    }
+
+    private static int nice(final long pid) {
+        try {
+            final String group = Files.readString(Path.of("/proc", Long.toString(pid), "autogroup"));
+            return Integer.parseInt(group.substring(group.lastIndexOf(' ')).strip());
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}
