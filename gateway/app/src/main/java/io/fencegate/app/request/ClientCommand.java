@@ -348,8 +348,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     private Login readLogin() {
         final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
         final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
-        final Optional<Login> inUrl = options.login(isSignatureRequired);
-        if (inUrl.isPresent() && (file.isEmpty() || options.hasUrlFlag())) {
+        final Optional<Login> inUrl = options.login(configuration);
+        if (inUrl.isPresent()) {
             return inUrl.get();
         }
         if (file.isEmpty() && isSignatureRequired) {

@@ -152,11 +152,22 @@ public final class ClientOptions {
         return settings;
     }
 
-    /** Returns the login in the connection string, unless {@code --credentials} overrides it. */
-    Optional<Login> login(final boolean isSignatureRequired) {
+    /** Returns the login in the connection string, unless something of a higher rank names a credentials file. */
+    Optional<Login> login(final Configuration settings) {
+        final boolean isOverridden = credentials != null || !hasUrlFlag() && namesCredentials(settings);
+        final boolean isSignatureRequired = settings.get(Settings.CLIENT_SIGNATURE_REQUIRED);
         return url.login()
-                .filter(login -> credentials == null)
+                .filter(login -> !isOverridden)
                 .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
+    }
+
+    /** A secret file without {@code cluster.members} may be that of other servers than the connection string's. */
+    private static boolean namesCredentials(final Configuration settings) {
+        final boolean isFromSecret =
+                settings.origin(Settings.CLIENT_CREDENTIALS_FILE).equals(Settings.CLUSTER_SECRET_FILE.name());
+        return isFromSecret
+                ? !settings.get(Settings.CLUSTER_MEMBERS).isEmpty()
+                : settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
     }
 
     /** Returns whether the connection string came from {@code --url}, which overrides the settings. */

@@ -1,6 +1,7 @@
 package io.fencegate.app.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,6 +23,9 @@ import picocli.CommandLine.Mixin;
 
 /** How the CLI combines a connection string with its other settings. */
 class ConnectionStringOptionTest {
+    private static final String SECRET = "--set=cluster.secret.file=/cluster.secret";
+    private static final String WITH_LOGIN = "fencegate://app:a-secret-of-the-app@a";
+
     @Test
     void flagsOverrideTheUrlWhichReplacesTheVariable() {
         final Configuration configuration =
@@ -47,9 +51,7 @@ class ConnectionStringOptionTest {
     @Test
     void theSettingsOfAClusterOverrideTheVariable() {
         final Configuration configuration = read(
-                "fencegate://a?gateway=g&credentials=/app.login&timeout=1s",
-                "--set=cluster.members=x,y,z",
-                "--set=cluster.secret.file=/cluster.secret");
+                "fencegate://a?gateway=g&credentials=/app.login&timeout=1s", "--set=cluster.members=x,y,z", SECRET);
         assertReachesTheCluster(configuration);
         assertEquals("/cluster.secret", configuration.text(Settings.CLIENT_CREDENTIALS_FILE));
         assertEquals(1_000, configuration.get(Settings.CLIENT_TIMEOUT));
@@ -59,6 +61,23 @@ class ConnectionStringOptionTest {
     void theSettingsOfAClusterOverrideALocalServer(@TempDir final Path directory) throws IOException {
         new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
         assertReachesTheCluster(read("fencegate:local?dir=" + directory, "--set=cluster.members=x,y,z"));
+    }
+
+    @Test
+    void theServersOfTheVariableGetItsCredentialsFileAndNotTheOperatorsLogin() {
+        final Configuration configuration = read("fencegate+tcp://a?credentials=/app.login", SECRET);
+        assertEquals("/app.login", configuration.text(Settings.CLIENT_CREDENTIALS_FILE));
+    }
+
+    @Test
+    void theLoginInTheVariableYieldsOnlyToACredentialsFileOrToAWholeCluster() {
+        assertTrue(usesLoginOfUrl());
+        assertTrue(usesLoginOfUrl(SECRET));
+        assertFalse(usesLoginOfUrl(SECRET, "--set=cluster.members=x,y,z"));
+        assertFalse(usesLoginOfUrl("--set=client.credentials.file=/other.login"));
+        assertFalse(usesLoginOfUrl("--credentials=/other.login"));
+        assertTrue(usesLoginOfUrl("--url=" + WITH_LOGIN, SECRET, "--set=cluster.members=x,y,z"));
+        assertFalse(usesLoginOfUrl("--url=" + WITH_LOGIN, "--credentials=/other.login"));
     }
 
     @Test
@@ -74,8 +93,16 @@ class ConnectionStringOptionTest {
                 configuration.get(Settings.CLIENT_GATEWAY_CHANNEL));
     }
 
-    private static Configuration read(final String variable, final String... args) {
+    private static boolean usesLoginOfUrl(final String... args) {
         final Caller caller = CommandLine.populateCommand(new Caller(), args);
+        return caller.options.login(read(caller, WITH_LOGIN)).isPresent();
+    }
+
+    private static Configuration read(final String variable, final String... args) {
+        return read(CommandLine.populateCommand(new Caller(), args), variable);
+    }
+
+    private static Configuration read(final Caller caller, final String variable) {
         final Properties before = (Properties) System.getProperties().clone();
         try {
             return caller.options.read(

@@ -41,13 +41,17 @@ public final class ClusterSettings {
     }
 
     /**
-     * Returns the configuration with the derived settings, which also replace those of some sources.
+     * Returns the configuration with the derived settings. With {@code cluster.members}, they also replace those of some
+     * sources. Without it, such a source still names the servers, and so keeps its login.
      *
      * @param fallbacks sources that apply only if nothing else names the servers, such as {@code FENCEGATE_URL}
      * @throws ConfigurationException if another setting lists different members
      */
     public static Configuration apply(final Configuration configuration, final List<Source> fallbacks) {
-        final List<String> replaceable = fallbacks.stream().map(Source::origin).toList();
+        final List<String> replaceable =
+                configuration.get(Settings.CLUSTER_MEMBERS).isEmpty()
+                        ? List.of()
+                        : fallbacks.stream().map(Source::origin).toList();
         return withSecret(withMembers(configuration, replaceable), replaceable);
     }
 
