@@ -88,10 +88,6 @@ public final class ClientOptions {
     public Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
         final List<Source> defaults = new ArrayList<>();
-        final Path endpoints = LocalEndpoints.file(directory(terminal));
-        if (url.isLocal() && Files.isRegularFile(endpoints)) {
-            defaults.add(Source.file(endpoints));
-        }
         final Map<String, String> flags = new LinkedHashMap<>();
         if (urlText == null) {
             defaults.add(new Source(ConnectionString.VARIABLE, urlSettings()));
@@ -103,6 +99,16 @@ public final class ClientOptions {
         put(flags, Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
         put(flags, Settings.CLIENT_CREDENTIALS_FILE, credentials);
         put(flags, Settings.CLIENT_TIMEOUT, timeout);
+        final Path endpoints = LocalEndpoints.file(directory(terminal));
+        if (url.isLocal() && Files.isRegularFile(endpoints)) {
+            final List<Source> local = new ArrayList<>(List.of(Source.file(endpoints)));
+            local.addAll(defaults);
+            final Configuration settings = configuration.read(terminal, local, flags);
+            // A command for a cluster must not use the media driver or the token issuer of another server on this host.
+            if (settings.get(Settings.CLUSTER_MEMBERS).isEmpty()) {
+                return settings;
+            }
+        }
         return configuration.read(terminal, defaults, flags);
     }
 

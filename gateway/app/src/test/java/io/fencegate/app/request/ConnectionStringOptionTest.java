@@ -15,6 +15,7 @@ import io.fencegate.client.connection.address.LocalEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +61,9 @@ class ConnectionStringOptionTest {
     @Test
     void theSettingsOfAClusterOverrideALocalServer(@TempDir final Path directory) throws IOException {
         new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
-        assertReachesTheCluster(read("fencegate:local?dir=" + directory, "--set=cluster.members=x,y,z"));
+        final Configuration configuration = read("fencegate:local?dir=" + directory, "--set=cluster.members=x,y,z");
+        assertReachesTheCluster(configuration);
+        assertEquals(Optional.empty(), configuration.get(Settings.CLIENT_AERON_DIRECTORY));
     }
 
     @Test
