@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** The CPU share of a session, as the kernel reports it. */
 class SessionPriorityTest {
     private Process process;
 
