@@ -2,6 +2,7 @@ package io.fencegate.app.proxy;
 
 import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.ClusterSecret;
+import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.ConfigurationException;
 import io.fencegate.assembly.config.Setting;
@@ -70,7 +71,8 @@ public final class ProxyServer {
                 .get(Settings.CLIENT_CREDENTIALS_FILE)
                 .flatMap(ClusterSecret::read)
                 .isPresent();
-        login = isRestarted || isOperators || isDerived(configuration)
+        // A proxy's host may lack the secret file that a shared configuration names.
+        login = isRestarted || isOperators || ClusterSettings.isLoginDerived(configuration)
                 ? Login.NONE
                 : ClientSettings.login(configuration);
         if (isRestarted) {
@@ -103,11 +105,6 @@ public final class ProxyServer {
         return configuration.get(Settings.PROXY_LISTEN).isPresent()
                 ? Optional.of(new ProxyServer(ProxySettings.withinFileLimit(configuration), true))
                 : Optional.empty();
-    }
-
-    /** A proxy's host may lack the secret file that a shared configuration names. */
-    private static boolean isDerived(final Configuration configuration) {
-        return configuration.origin(Settings.CLIENT_CREDENTIALS_FILE).equals(Settings.CLUSTER_SECRET_FILE.name());
     }
 
     /**

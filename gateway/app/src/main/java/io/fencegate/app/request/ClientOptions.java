@@ -1,6 +1,7 @@
 package io.fencegate.app.request;
 
 import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Setting;
 import io.fencegate.assembly.config.Settings;
@@ -169,9 +170,7 @@ public final class ClientOptions {
 
     /** A secret file without {@code cluster.members} may be that of other servers than the connection string's. */
     private static boolean namesCredentials(final Configuration settings) {
-        final boolean isFromSecret =
-                settings.origin(Settings.CLIENT_CREDENTIALS_FILE).equals(Settings.CLUSTER_SECRET_FILE.name());
-        return isFromSecret
+        return ClusterSettings.isLoginDerived(settings)
                 ? !settings.get(Settings.CLUSTER_MEMBERS).isEmpty()
                 : settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
     }

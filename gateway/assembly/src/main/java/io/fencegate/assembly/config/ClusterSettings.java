@@ -61,6 +61,11 @@ public final class ClusterSettings {
         return origin.equals(Configuration.DEFAULT_ORIGIN) || origin.startsWith("profile ");
     }
 
+    /** Returns whether the clients' credentials file is derived from {@code cluster.secret.file}. */
+    public static boolean isLoginDerived(final Configuration configuration) {
+        return configuration.origin(Settings.CLIENT_CREDENTIALS_FILE).equals(Settings.CLUSTER_SECRET_FILE.name());
+    }
+
     /** Returns each host as {@code host:port}. */
     static List<String> parseMembers(final String text) {
         final List<String> members = new ArrayList<>();
