@@ -159,8 +159,19 @@ public final class ClientOptions {
         return settings;
     }
 
-    /** Returns the login in the connection string, unless something of a higher rank names a credentials file. */
+    /**
+     * Returns the login in the connection string, unless something of a higher rank names a credentials file.
+     *
+     * @throws CommandException USAGE if a proxy of {@code $FENCEGATE_URL} would be sent the operator's secret instead
+     */
     Optional<Login> login(final Configuration settings) {
+        final boolean usesProxyOfVariable = !hasUrlFlag() && proxies(settings).isPresent();
+        if (usesProxyOfVariable && url.login().isEmpty() && ClusterSettings.isLoginDerived(settings)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "FENCEGATE_URL names proxies but no login, and cluster.secret.file may be another cluster's;"
+                            + " pass --credentials, or set cluster.members");
+        }
         final boolean isOverridden = credentials != null || !hasUrlFlag() && namesCredentials(settings);
         final boolean isSignatureRequired = settings.get(Settings.CLIENT_SIGNATURE_REQUIRED);
         return url.login()

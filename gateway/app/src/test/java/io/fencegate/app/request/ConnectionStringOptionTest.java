@@ -73,6 +73,19 @@ class ConnectionStringOptionTest {
     }
 
     @Test
+    void aProxyOfTheVariableIsNotSentTheOperatorsLoginByDefault() {
+        final Caller caller = CommandLine.populateCommand(new Caller(), SECRET);
+        final Configuration anonymous = read(caller, "fencegate+tcp://a");
+        assertTrue(assertThrows(CommandException.class, () -> caller.options.login(anonymous))
+                .getMessage()
+                .contains("pass --credentials"));
+        assertEquals(Optional.empty(), caller.options.login(read(caller, "fencegate+tcp://a?credentials=/app.login")));
+        assertTrue(caller.options
+                .login(read(caller, "fencegate+tcp://app:a-secret-of-the-app@a"))
+                .isPresent());
+    }
+
+    @Test
     void theLoginInTheVariableYieldsOnlyToACredentialsFileOrToAWholeCluster() {
         assertTrue(usesLoginOfUrl());
         assertTrue(usesLoginOfUrl(SECRET));
