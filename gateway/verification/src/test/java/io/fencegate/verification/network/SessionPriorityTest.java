@@ -38,13 +38,15 @@ class SessionPriorityTest {
     @Test
     void raisesOnlyTheNewSessionAndOnlyDuringTheAction() {
         final long self = ProcessHandle.current().pid();
-        final int own = nice(self);
+        final String own = autogroup(self);
         final List<Integer> during = new ArrayList<>();
 
-        SessionPriority.whileRaised(
-                List.of(process.pid()), () -> during.addAll(List.of(nice(process.pid()), nice(self))));
+        SessionPriority.whileRaised(List.of(process.pid()), () -> {
+            during.add(nice(process.pid()));
+            assertEquals(own, autogroup(self));
+        });
 
-        assertEquals(List.of(-6, own), during);
+        assertEquals(List.of(-6), during);
         assertEquals(0, nice(process.pid()));
     }
 
@@ -59,9 +61,14 @@ class SessionPriorityTest {
     }
 
     private static int nice(final long pid) {
+        final String group = autogroup(pid);
+        return Integer.parseInt(group.substring(group.lastIndexOf(' ')).strip());
+    }
+
+    /** The name and nice value of a process's group. It is empty for a process that is still in the session of init. */
+    private static String autogroup(final long pid) {
         try {
-            final String group = Files.readString(Path.of("/proc", Long.toString(pid), "autogroup"));
-            return Integer.parseInt(group.substring(group.lastIndexOf(' ')).strip());
+            return Files.readString(Path.of("/proc", Long.toString(pid), "autogroup"));
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
