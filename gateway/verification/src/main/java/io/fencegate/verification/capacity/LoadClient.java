@@ -13,6 +13,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -48,8 +49,16 @@ final class LoadClient implements EgressListener, AutoCloseable {
     private boolean isProbeSent;
     private String failure;
 
-    /** Connects, as soon as the cluster has a leader. */
-    LoadClient(final Load load, final String aeronDirectory, final String ingressEndpoints) {
+    /**
+     * Connects, as soon as the cluster has a leader.
+     *
+     * @param responses wraps the client's listener, so that a test can lose responses
+     */
+    LoadClient(
+            final Load load,
+            final String aeronDirectory,
+            final String ingressEndpoints,
+            final UnaryOperator<EgressListener> responses) {
         this.load = load;
         try {
             aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
@@ -60,7 +69,7 @@ final class LoadClient implements EgressListener, AutoCloseable {
                     .ingressChannel("aeron:udp?term-length=128k")
                     .ingressEndpoints(ingressEndpoints)
                     .egressChannel(ClientConfig.EGRESS_CHANNEL_DEFAULT)
-                    .egressListener(this));
+                    .egressListener(responses.apply(this)));
         } catch (final RuntimeException e) {
             close();
             throw e;

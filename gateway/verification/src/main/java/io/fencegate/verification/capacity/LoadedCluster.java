@@ -2,6 +2,7 @@ package io.fencegate.verification.capacity;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ClusterControl;
+import io.aeron.cluster.client.EgressListener;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -49,11 +51,16 @@ final class LoadedCluster implements AutoCloseable {
 
     /** Starts all nodes and waits for the first answer. Returns how long that took. */
     long start() {
+        return start(UnaryOperator.identity());
+    }
+
+    /** Starts as {@link #start()} does, with a wrapper around the listener of the client's responses. */
+    long start(final UnaryOperator<EgressListener> responses) {
         final long began = System.nanoTime();
         for (final SequencerConfig config : configs) {
             nodes.add(SequencerNode.launch(config, (member, reason, fact, cause) -> stops.add(reason + " " + fact)));
         }
-        client = new LoadClient(load, configs.get(0).aeronDirectory().toString(), ingressEndpoints);
+        client = new LoadClient(load, configs.get(0).aeronDirectory().toString(), ingressEndpoints, responses);
         client.probe();
         return System.nanoTime() - began;
     }
