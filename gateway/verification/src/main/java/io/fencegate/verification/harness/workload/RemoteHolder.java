@@ -9,6 +9,7 @@ import io.fencegate.verification.harness.client.Clients;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.Words;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,8 @@ import org.agrona.CloseHelper;
  * error that no fault explains ends it with an exception. It runs on a thread of its own, which another one controls.
  */
 public final class RemoteHolder {
-    private static final int TIMEOUT_MS = 700;
+    private static final int TIMEOUT_FIRST_MS = 700;
+    private static final int TIMEOUT_MAX_MS = 8 * TIMEOUT_FIRST_MS;
     private static final int TTL_MS = 2_500;
     private static final int TTL_SHORT_MS = 300;
     private static final int WAIT_MS = 2_000;
@@ -41,6 +43,10 @@ public final class RemoteHolder {
     private final Trims trims;
     private RespConnection connection;
     private int proxy;
+
+    /** Doubles with each call that times out. A long page may need more than the first timeout on every attempt. */
+    private int timeoutMs = TIMEOUT_FIRST_MS;
+
     private long offsetUnread;
     private boolean isLastReadRemote = true;
     private int tenures;
@@ -124,13 +130,8 @@ public final class RemoteHolder {
     private void hold() throws IOException {
         final boolean pauses = tenures % 4 == 1 && !isSteady;
         final long calledNs = System.nanoTime();
-        final Replies.Lock lock = Replies.lock(call(
-                WAIT_MS + TIMEOUT_MS,
-                "FG.ACQUIRE",
-                client.resource(),
-                pauses ? TTL_SHORT_MS : TTL_MS,
-                "WAIT",
-                WAIT_MS));
+        final Replies.Lock lock = Replies.lock(
+                call(WAIT_MS, "FG.ACQUIRE", client.resource(), pauses ? TTL_SHORT_MS : TTL_MS, "WAIT", WAIT_MS));
         if (lock == null) {
             return;
         }
@@ -235,7 +236,7 @@ public final class RemoteHolder {
             final boolean isStored = hangsUp && hangUpAfter(command, lock, offset);
             while (replied == Event.NO_OFFSET) {
                 try {
-                    replied = (Long) call(TIMEOUT_MS, command);
+                    replied = (Long) call(0, command);
                 } catch (final IOException unanswered) {
                     if (!isRunning.getAsBoolean()) {
                         throw unanswered;
@@ -295,7 +296,7 @@ public final class RemoteHolder {
     private Object repeat(final Object... command) throws IOException {
         while (isRunning.getAsBoolean()) {
             try {
-                return call(TIMEOUT_MS, command);
+                return call(0, command);
             } catch (final IOException unanswered) {
                 // The next proxy gets it.
             }
@@ -303,12 +304,21 @@ public final class RemoteHolder {
         throw new IOException("stopped");
     }
 
-    /** Calls the current proxy. If the outcome is unknown, it moves to the next one and throws an IOException. */
-    private Object call(final int timeoutMs, final Object... command) throws IOException {
+    /**
+     * Calls the current proxy. If the outcome is unknown, it moves to the next one and throws an IOException.
+     *
+     * @param waitMs how long the command lets the proxy wait, which is added to the timeout
+     */
+    private Object call(final int waitMs, final Object... command) throws IOException {
         try {
-            connected().timeout(timeoutMs);
-            return connection.call(command);
+            connected().timeout(waitMs + timeoutMs);
+            final Object reply = connection.call(command);
+            timeoutMs = TIMEOUT_FIRST_MS;
+            return reply;
         } catch (final IOException | RespConnection.ErrorReply failed) {
+            timeoutMs = failed instanceof SocketTimeoutException
+                    ? Math.min(2 * timeoutMs, TIMEOUT_MAX_MS)
+                    : TIMEOUT_FIRST_MS;
             if (failed instanceof RespConnection.ErrorReply reply && !isUnanswered(command, reply)) {
                 throw reply;
             }
@@ -327,7 +337,7 @@ public final class RemoteHolder {
 
     private RespConnection connected() throws IOException {
         if (connection == null) {
-            connection = new RespConnection(ports.get(proxy), TIMEOUT_MS);
+            connection = new RespConnection(ports.get(proxy), TIMEOUT_FIRST_MS);
         }
         return connection;
     }
