@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.steps.write;
 import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.fencegate.client.gateway.GatewaySession;
+import io.fencegate.client.gateway.RequestStream;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.journal.Journal;
@@ -102,9 +103,9 @@ final class Internals {
 
     /** What encodes a client's requests. */
     static Requests requests(final ExclusivePublication publication) throws Throwable {
-        return new Requests(CLIENT.findConstructor(
-                        requestPublisher(), MethodType.methodType(void.class, ExclusivePublication.class))
-                .invoke(publication));
+        final MethodType type = MethodType.methodType(void.class, RequestStream.class);
+        final RequestStream stream = new RequestStream.Published(publication);
+        return new Requests(CLIENT.findConstructor(requestPublisher(), type).invoke(stream));
     }
 
     /** The client's {@code RequestPublisher}. One thread. */

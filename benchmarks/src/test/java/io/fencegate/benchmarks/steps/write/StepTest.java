@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.annotations.Benchmark;
 
 /** The steps are the benchmarks, no more and no fewer, and what fails is told as failed. */
@@ -43,9 +45,11 @@ class StepTest {
         assertEquals(benchmarks, steps);
     }
 
-    @Test
-    void aStepIsMeasuredInAProcessOfItsOwnWhichLeavesNothing() throws IOException {
-        final Step step = step("ResponsePublisher.onAnswer");
+    /** Together, these steps make every lookup of {@link Internals}, which the compiler cannot check. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ResponsePublisher.onAnswer", "of which RequestPublisher.write"})
+    void aStepIsMeasuredInAProcessOfItsOwnWhichLeavesNothing(final String label) throws IOException {
+        final Step step = step(label);
         final List<Measure> rows = measure(step, false);
         assertEquals(Outcome.REPORTED, rows.get(0).outcome(), rows::toString);
         assertTrue(rows.get(0).figures().get(0).spread().min() > 0, rows::toString);
