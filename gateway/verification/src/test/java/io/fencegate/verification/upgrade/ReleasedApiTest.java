@@ -33,7 +33,8 @@ class ReleasedApiTest {
     @CsvSource({
         "released/api.jar, io.fencegate.client.error.WaitCancelledException",
         "released/ba6cda11/api.jar, io.fencegate.core.grant.Token",
-        "released/e52a50a0/api.jar, io.fencegate.client.error.WaitCancelledException"
+        "released/e52a50a0/api.jar, io.fencegate.client.error.WaitCancelledException",
+        "released/1da1b4e5/api.jar, io.fencegate.client.error.WaitCancelledException"
     })
     void onlyAClassThatIsLeftOutOnPurposeIsIncompatible(final File released, final String leftOut) throws IOException {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
