@@ -11,8 +11,14 @@ import io.fencegate.assembly.config.ClusterSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.config.Source;
+import io.fencegate.assembly.secret.Admissions;
 import io.fencegate.assembly.secret.SealKeyFile;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.login.LoginExchange;
 import io.fencegate.client.login.LoginFile;
+import io.fencegate.core.login.LoginHello;
+import io.fencegate.core.login.LoginPlace;
+import io.fencegate.storage.session.LoginAttempt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +89,34 @@ class ClusterSecretTest {
     }
 
     @Test
+    void aPrincipalHasTwoSecretsUntilTheOlderIsRetired() throws IOException {
+        final Login older = LoginFile.read(directory.resolve("app.login"));
+        assertRefused("only secret", "retire", "app");
+        assertRefused("no such principal", "rotate", "ap");
+
+        succeed("credentials", secret.toString(), "rotate", "app", "--client", directory + "/new.login");
+        final Login newer = LoginFile.read(directory.resolve("new.login"));
+        assertEquals("admin\napp secrets=2\n", succeed("credentials", secret.toString()));
+        assertTrue(logsIn(older));
+        assertTrue(logsIn(newer));
+        assertFalse(logsIn(Login.of("app", "neither of the two")));
+        assertRefused("already has two secrets", "rotate", "app");
+
+        succeed("credentials", secret.toString(), "retire", "app");
+        assertEquals("admin\napp\n", succeed("credentials", secret.toString()));
+        assertFalse(logsIn(older));
+        assertTrue(logsIn(newer));
+    }
+
+    @Test
+    void theOperatorsLoginWorksAfterEachStepOfItsRotation() throws IOException {
+        for (final String step : List.of("rotate", "retire")) {
+            succeed("credentials", secret.toString(), step, "admin");
+            assertTrue(logsIn(Login.of("admin", operatorLine().split(":")[1])), step);
+        }
+    }
+
+    @Test
     void windowsLineEndsAreAcceptedAndAStrayLineIsNamed() throws IOException {
         Files.writeString(secret, "\uFEFF" + Files.readString(secret).replace("\n", " \r\n"));
         assertEquals(1, new SealKeyFile(secret).live().size());
@@ -98,6 +132,23 @@ class ClusterSecretTest {
         final String refusal = assertThrows(IllegalArgumentException.class, () -> LoginFile.read(secret))
                 .getMessage();
         assertTrue(refusal.startsWith("this is a cluster's secret file"), refusal);
+    }
+
+    /** Returns whether a server with the file and a client accept each other. */
+    private boolean logsIn(final Login login) {
+        final LoginExchange client = new LoginExchange(login, LoginPlace.GATEWAY);
+        final LoginAttempt server = new LoginAttempt(Admissions.read(secret));
+        server.onLogin(client.encodedCredentials(), new byte[LoginHello.NONCE_LENGTH]);
+        if (server.onProof(client.onChallenge(server.challenge().encode())) != null) {
+            return false;
+        }
+        client.onChallenge(server.signature());
+        return client.acceptsServer();
+    }
+
+    private void assertRefused(final String reason, final String action, final String name) {
+        final InProcess run = InProcess.run("credentials", secret.toString(), action, name);
+        assertTrue(run.exitCode() == 2 && run.err().contains(reason), run::err);
     }
 
     private String loginName() {

@@ -14,6 +14,7 @@ import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,15 +26,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate credentials}: lists, adds or removes principals in a credentials file. */
+/** {@code fencegate credentials}: manages the principals in a credentials file, and their secrets. */
 @Command(
         name = "credentials",
         description = {
-            "List, add or remove principals in a credentials file.",
+            "List, add or remove principals, or rotate their secrets.",
             "Use the same file on every sequencer node (sequencer.credentials.file);"
                     + " gateways can use it too (gateway.credentials.file)."
-                    + " Servers check it for changes once a second. A change applies to new logins and does not"
-                    + " close open sessions. The file stores verifiers, not secrets."
+                    + " Servers check it for changes once a second. They end the sessions of a principal that is"
+                    + " removed. The file stores verifiers, not secrets."
         },
         footer = {
             "",
@@ -41,6 +42,8 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate credentials nodes.credentials add alice --client alice.login",
             "  added=alice file=nodes.credentials client=alice.login",
             "  $ fencegate acquire orders --credentials alice.login",
+            "  $ fencegate credentials nodes.credentials rotate alice --client new.login",
+            "  $ fencegate credentials nodes.credentials retire alice",
             "",
             "Exit codes: 0 success; 2 invalid usage, or a file is unreadable, unwritable or accessible"
                     + " to other users."
@@ -62,7 +65,9 @@ public final class CredentialsCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "ACTION",
             description =
-                    "add or remove. Adding an existing principal replaces its secret. Omit to list the principals.")
+                    "add, remove, rotate or retire. Adding an existing principal replaces its secrets at once."
+ + " rotate gives it a second secret, and retire removes the older one."
+ + " Omit to list the principals.")
     private String action;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the principal.")
@@ -100,8 +105,12 @@ public final class CredentialsCommand implements Callable<Integer> {
             add(new Principal(name));
         } else if (action.equals("remove")) {
             remove(new Principal(name));
+        } else if (action.equals("rotate")) {
+            rotate(new Principal(name));
+        } else if (action.equals("retire")) {
+            retire(new Principal(name));
         } else {
-            throw new CommandException(ExitCode.USAGE, "no such action: " + action + "; choose add or remove");
+            throw new CommandException(ExitCode.USAGE, "no such action: " + action + "; choose add or remove for a principal, or rotate or retire for its secret");
         }
         return ExitCode.DONE.code();
     }
@@ -111,10 +120,15 @@ public final class CredentialsCommand implements Callable<Integer> {
         for (final String known : table.names()) {
             final String prefixText = table.prefix(new Principal(known)).text();
             final JsonObject json = new JsonObject().put("name", known);
+            String text = known;
+            if (table.verifier(new Principal(known)).isRotating()) {
+                json.put("secrets", 2);
+                text += " secrets=2";
+            }
             if (!prefixText.isEmpty()) {
                 json.put("prefix", prefixText);
+                text += " prefix=" + NameText.printable(prefixText);
             }
-            final String text = prefixText.isEmpty() ? known : known + " prefix=" + NameText.printable(prefixText);
             terminal.print(output.json() ? json.toString() : text);
         }
     }
@@ -127,16 +141,60 @@ public final class CredentialsCommand implements Callable<Integer> {
                     "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
                             + "; remove one first");
         }
-        final NewLogin login =
-                stdin ? NewLogin.of(principal, validated(principal, read())) : NewLogin.generate(principal);
-        final CredentialBook changed = limited(table.with(principal, login.verifier()), principal);
+        final NewLogin login = newLogin(principal);
+        store("added", table.with(principal, login.verifier()), login);
+    }
+
+    private void rotate(final Principal principal) {
+        final CredentialBook table = readWith(principal);
+        final LoginVerifier current = table.verifier(principal);
+        if (current.isRotating()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the principal already has two secrets: name=" + principal.name()
+                            + "; once its clients have the newer one, run: fencegate credentials " + file + " retire "
+                            + principal.name());
+        }
+        final NewLogin login = newLogin(principal);
+        final byte[] secret = login.secret().getBytes(StandardCharsets.UTF_8);
+        store("rotated", table.with(principal, current.rotatingTo(secret)), login);
+    }
+
+    private void retire(final Principal principal) {
+        final CredentialBook table = readWith(principal);
+        final LoginVerifier current = table.verifier(principal);
+        if (!current.isRotating()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot retire the principal's only secret: name=" + principal.name()
+                            + "; give it a second one with rotate, or remove it");
+        }
+        replace("retired", table.with(principal, current.newest()), principal);
+    }
+
+    private CredentialBook readWith(final Principal principal) {
+        final CredentialBook table = Admissions.read(file);
+        if (!table.knows(principal)) {
+            throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
+        }
+        return table;
+    }
+
+    private NewLogin newLogin(final Principal principal) {
+        return stdin ? NewLogin.of(principal, validated(principal, read())) : NewLogin.generate(principal);
+    }
+
+    /** Writes the files for a new secret, and prints the outcome. */
+    private void store(final String outcome, final CredentialBook table, final NewLogin login) {
+        final Principal principal = login.principal();
+        final CredentialBook changed = limited(table, principal);
         if (client != null) {
             PrivateFile.create(client, login.line() + "\n");
         }
         final String text =
                 ClusterSecret.PRINCIPAL.whole(changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
         PrivateFile.replace(file, isOperatorOfSecret(principal) ? withOperator(text, login) : text);
-        printAdded(principal, changed.prefix(principal).text(), login.secret());
+        printStored(outcome, principal, changed.prefix(principal).text(), login.secret());
     }
 
     private boolean isOperatorOfSecret(final Principal principal) {
@@ -161,9 +219,9 @@ public final class CredentialsCommand implements Callable<Integer> {
         }
     }
 
-    private void printAdded(final Principal principal, final String prefixText, final String secret) {
-        final JsonObject json = new JsonObject().put("added", principal.name()).put("file", file.toString());
-        String text = "added=" + principal.name() + " file=" + file;
+    private void printStored(final String outcome, final Principal principal, final String prefixText, final String secret) {
+        final JsonObject json = new JsonObject().put(outcome, principal.name()).put("file", file.toString());
+        String text = outcome + "=" + principal.name() + " file=" + file;
         if (!prefixText.isEmpty()) {
             json.put("prefix", prefixText);
             text += " prefix=" + NameText.printable(prefixText);
@@ -179,15 +237,12 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private void remove(final Principal principal) {
-        final CredentialBook table = Admissions.read(file);
-        if (!table.knows(principal)) {
-            throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
-        }
+        final CredentialBook table = readWith(principal);
         if (isOperatorOfSecret(principal)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "cannot remove the operator of a cluster's secret file, with whose login the servers check in: name="
-                            + principal.name() + "; add it again to replace its secret");
+                            + principal.name() + "; use rotate to replace its secret");
         }
         final CredentialBook rest = table.without(principal);
         if (rest.isEmpty()) {
@@ -197,14 +252,19 @@ public final class CredentialsCommand implements Callable<Integer> {
                             + "; to turn authentication off, unset sequencer.credentials.file and"
                             + " gateway.credentials.file");
         }
-        PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(rest.format(PrivateFile.read(file))));
+        replace("removed", rest, principal);
+    }
+
+    /** Writes a change that has no new secret, and prints the outcome. */
+    private void replace(final String outcome, final CredentialBook changed, final Principal principal) {
+        PrivateFile.replace(file, ClusterSecret.PRINCIPAL.whole(changed.format(PrivateFile.read(file))));
         terminal.print(
                 output.json()
                         ? new JsonObject()
-                                .put("removed", principal.name())
+                                .put(outcome, principal.name())
                                 .put("file", file.toString())
                                 .toString()
-                        : "removed=" + principal.name() + " file=" + file);
+                        : outcome + "=" + principal.name() + " file=" + file);
     }
 
     private String read() {

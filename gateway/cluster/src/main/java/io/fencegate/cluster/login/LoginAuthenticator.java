@@ -119,7 +119,7 @@ public final class LoginAuthenticator implements Authenticator {
     }
 
     private void onProven(final SessionProxy session, final Attempt attempt, final long nowMs) {
-        final byte[] signature = attempt.check.signature();
+        final byte[] signature = attempt.check.signature(attempt.proof);
         if (signature == null) {
             authenticate(session, attempt.hello.principal(), nowMs);
         } else if (session.challenge(signature)) {

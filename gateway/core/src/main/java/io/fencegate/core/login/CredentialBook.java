@@ -16,6 +16,7 @@ import java.util.TreeMap;
  *   # a comment
  *   alice:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;key in hex&gt;
  *   bob:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;key in hex&gt;:orders/
+ *   carol:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;old key in hex&gt;$&lt;new key in hex&gt;
  * </pre>
  *
  * <p>Immutable and thread-safe. Secrets and verifiers never appear in {@code toString()} or in an exception.

@@ -3,7 +3,8 @@ package io.fencegate.core.login;
 import java.util.HexFormat;
 
 /**
- * What a server stores of one principal's secret: enough to verify a login, but not to log in.
+ * What a server stores of one principal's secret: enough to verify a login, but not to log in. During a rotation
+ * it has the keys of two secrets. They share the salt, because a challenge offers only one.
  *
  * <p>Immutable and thread-safe. The salt and the key never appear in {@code toString()}.
  */
@@ -26,7 +27,14 @@ public final class LoginVerifier {
     private final int iterations;
     private final byte[] storedKey;
 
+    /** The verifier of the newer secret during a rotation, and otherwise null. */
+    private final LoginVerifier next;
+
     private LoginVerifier(final byte[] salt, final int iterations, final byte[] storedKey) {
+        this(salt, iterations, storedKey, null);
+    }
+
+    private LoginVerifier(final byte[] salt, final int iterations, final byte[] storedKey, final LoginVerifier next) {
         if (salt.length != SALT_LENGTH
                 || storedKey.length != Scram.KEY_LENGTH
                 || iterations < ITERATIONS_MIN
@@ -37,6 +45,7 @@ public final class LoginVerifier {
         this.salt = salt.clone();
         this.iterations = iterations;
         this.storedKey = storedKey.clone();
+        this.next = next;
     }
 
     /**
@@ -70,12 +79,16 @@ public final class LoginVerifier {
      */
     public static LoginVerifier parse(final String text) {
         final String[] parts = text.split("\\" + SEPARATOR, -1);
-        if (parts.length != PARTS || !parts[0].equals(SCHEME)) {
+        if (parts.length < PARTS || parts.length > PARTS + 1 || !parts[0].equals(SCHEME)) {
             throw new IllegalArgumentException(
-                    "invalid verifier: expected the form " + SCHEME + "$iterations$salt$key");
+                    "invalid verifier: expected the form " + SCHEME + "$iterations$salt$key[$key]");
         }
         try {
-            return new LoginVerifier(HEX.parseHex(parts[2]), Integer.parseInt(parts[1]), HEX.parseHex(parts[3]));
+            final int iterations = Integer.parseInt(parts[1]);
+            final byte[] salt = HEX.parseHex(parts[2]);
+            final LoginVerifier next =
+                    parts.length == PARTS ? null : new LoginVerifier(salt, iterations, HEX.parseHex(parts[PARTS]));
+            return new LoginVerifier(salt, iterations, HEX.parseHex(parts[3]), next);
         } catch (final NumberFormatException e) {
             throw new IllegalArgumentException(
                     "invalid verifier: the iteration count must be decimal, and the salt and key " + "hexadecimal", e);
@@ -84,8 +97,24 @@ public final class LoginVerifier {
 
     /** Returns the text that {@link #parse} reads. It contains no white space. */
     public String format() {
-        return String.join(
+        final String first = String.join(
                 SEPARATOR, SCHEME, Integer.toString(iterations), HEX.formatHex(salt), HEX.formatHex(storedKey));
+        return isRotating() ? first + SEPARATOR + HEX.formatHex(next.storedKey) : first;
+    }
+
+    /** Returns whether it accepts two secrets. */
+    public boolean isRotating() {
+        return next != null;
+    }
+
+    /** Returns a verifier that accepts this one's oldest secret and a new one. Deliberately slow. */
+    public LoginVerifier rotatingTo(final byte[] secret) {
+        return new LoginVerifier(salt, iterations, storedKey, of(secret, salt, iterations));
+    }
+
+    /** Returns a verifier that accepts only the newest secret. */
+    public LoginVerifier newest() {
+        return isRotating() ? next : this;
     }
 
     /** Returns a copy of the salt, {@link #SALT_LENGTH} bytes. */
@@ -99,15 +128,17 @@ public final class LoginVerifier {
     }
 
     /**
-     * Returns whether the proof, which may be any bytes, shows that the client knows the secret. It costs one HMAC and
-     * one hash.
+     * Returns whether the proof, which may be any bytes, shows that the client knows a secret. It always costs two
+     * HMACs and two hashes, so its duration does not reveal a rotation.
      */
     public boolean accepts(final byte[] transcript, final byte[] proof) {
-        return Scram.verifies(storedKey, transcript, proof);
+        return Scram.verifies(storedKey, transcript, proof) | Scram.verifies(newest().storedKey, transcript, proof);
     }
 
-    byte[] sign(final byte[] transcript) {
-        return ServerSignature.of(storedKey, transcript);
+    /** Signs with the key of the secret from which the proof was made. */
+    byte[] sign(final byte[] transcript, final byte[] proof) {
+        final boolean isOfNext = isRotating() && next.accepts(transcript, proof);
+        return ServerSignature.of(isOfNext ? next.storedKey : storedKey, transcript);
     }
 
     @Override

@@ -25,6 +25,11 @@ public interface Caller {
     /** Logs in at the sequencer and the gateways. After a failure the caller keeps its earlier principal. */
     void login(String principal, String secret, Result<Void> result);
 
+    /** Returns whether the servers have ended the login's session, and no longer accept its secret. */
+    default boolean isLoginEnded() {
+        return false;
+    }
+
     /** Acquires a lease and raises its fence. The value is null if the lock is still taken after the wait. */
     void acquire(String name, long ttlMs, long waitMs, Result<Acquired> result);
 

@@ -54,6 +54,14 @@ public final class Call {
         return outcome.failure != null;
     }
 
+    /** Returns whether it has failed because a server refuses the secret of an earlier login. */
+    public boolean isLoginOutdated() {
+        return isFailed()
+                && command != Command.AUTH
+                && command != Command.HELLO
+                && outcome.failure.verdict().equals("WRONG_CREDENTIALS");
+    }
+
     /** Returns whether it is running with {@code WAIT} or {@code BLOCK}. */
     public boolean isBlocked() {
         return mayBlock && !isDone();

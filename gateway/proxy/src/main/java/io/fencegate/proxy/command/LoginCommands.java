@@ -65,6 +65,7 @@ final class LoginCommands {
             @Override
             public void onSuccess(final Void none) {
                 session.needsLogin = false;
+                session.hasLoggedIn = true;
                 then.run();
             }
 

@@ -12,6 +12,7 @@ public final class Session {
     final long id;
     boolean isResp3;
     boolean needsLogin;
+    boolean hasLoggedIn;
     boolean isInTransaction;
     int loginFailures;
     byte[] clientName;
@@ -37,6 +38,11 @@ public final class Session {
     /** Returns whether a login is required and has not succeeded yet. */
     public boolean needsLogin() {
         return needsLogin;
+    }
+
+    /** Returns whether it runs under a login of its own, and not the proxy's. */
+    public boolean hasLoggedIn() {
+        return hasLoggedIn;
     }
 
     /** Decodes a ticket. A repeated one gives the same string, which the backend need not hash or compare again. */

@@ -137,7 +137,7 @@ final class Connection {
         countMemory();
     }
 
-    /** Closes the connection if it is past a time limit. */
+    /** Closes the connection if it is past a time limit, or its login has ended. */
     void checkDeadlines(final long nowNs, final long idleTimeoutNs) {
         final long quietNs = nowNs - progressNs;
         if (state.compareTo(State.LINGERING) >= 0) {
@@ -148,6 +148,8 @@ final class Connection {
             timeOut(null, "the TLS handshake took too long");
         } else if (writer.isWriting() && Math.min(nowNs - flushNs, nowNs - inputNs) >= STALL_TIMEOUT_NS) {
             timeOut(null, "the client does not read its replies");
+        } else if (state == State.OPEN && session.caller().isLoginEnded()) {
+            drain();
         } else if (state == State.OPEN) {
             checkRequestDeadlines(nowNs, quietNs, idleTimeoutNs);
         }
@@ -271,6 +273,12 @@ final class Connection {
             progressNs = nowNs;
             if (call.startsRelay()) {
                 startRelay();
+                return;
+            }
+            if (call.isLoginOutdated() && session.hasLoggedIn()) {
+                // The error would be final for the client. Without it, the client logs in with its current secret.
+                stopServing(State.CLOSING);
+                schedule();
                 return;
             }
             if (call.acquiredTicket() != null) {

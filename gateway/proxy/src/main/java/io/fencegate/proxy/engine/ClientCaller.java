@@ -54,6 +54,11 @@ final class ClientCaller implements Caller {
     }
 
     @Override
+    public boolean isLoginEnded() {
+        return scope.session.isLoginEnded;
+    }
+
+    @Override
     public void acquire(final String name, final long ttlMs, final long waitMs, final Result<Acquired> result) {
         if (checkAcquire(name, ttlMs, waitMs, result)
                 && isAdmitted(scope.session.outsideReleases.refusalOf(name), result)) {

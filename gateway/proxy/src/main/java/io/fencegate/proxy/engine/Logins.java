@@ -158,6 +158,7 @@ final class Logins implements AutoCloseable {
         account.isChecking = false;
         if (failure == null) {
             account.isValid = true;
+            account.session.isLoginEnded = false;
             account.checkedNs = startNs;
             List.copyOf(account.waiting).forEach(LoginCall::admit);
             return;
@@ -220,12 +221,24 @@ final class Logins implements AutoCloseable {
             sweptNs = realNs;
             final long nowNs = context.nowNs();
             for (final Account account : List.copyOf(accounts)) {
+                if (account.session != null && account.session.isRefused()) {
+                    onRefused(account);
+                }
                 if (!account.isChecking && account.session.isExpired(nowNs)) {
                     remove(account);
                 }
             }
         }
         return workCount;
+    }
+
+    /** A login that is too slow is refused too, so only a failed check ends the account's connections. */
+    private void onRefused(final Account account) {
+        if (account.isValid) {
+            check(account);
+        } else {
+            account.session.isLoginEnded = true;
+        }
     }
 
     private void remove(final Account account) {

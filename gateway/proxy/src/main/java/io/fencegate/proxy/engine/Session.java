@@ -1,10 +1,12 @@
 package io.fencegate.proxy.engine;
 
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.LoginRefusal;
 import java.util.concurrent.TimeUnit;
 
 /** One principal's client, which all of its connections share. */
@@ -39,6 +41,9 @@ final class Session {
 
     /** The calls in progress. */
     int calls;
+
+    /** Whether the servers have ended it and refuse its secret, so that its connections must log in again. */
+    boolean isLoginEnded;
 
     private int connections;
     private long usedNs;
@@ -89,6 +94,12 @@ final class Session {
         }
     }
 
+    /** Whether it has no session with the sequencer, which has refused its last login. */
+    boolean isRefused() {
+        final LoginRefusedException refused = sequencer.loginRefusal();
+        return refused != null && refused.refusal() == LoginRefusal.WRONG_CREDENTIALS;
+    }
+
     void onConnected() {
         connections++;
     }
@@ -102,9 +113,9 @@ final class Session {
         return connections > 0 || calls > 0 || requests.hasAbsentWaiters();
     }
 
-    /** Whether it has been unused for long enough, and keeps no fence of a lease that may be live. */
+    /** Whether it is unused, and either cannot log in, or has been idle and keeps no fence of a live lease. */
     boolean isExpired(final long nowNs) {
-        return !isInUse() && writers.isEmpty() && nowNs - usedNs >= context.limits.idleNs();
+        return !isInUse() && (isLoginEnded || writers.isEmpty() && nowNs - usedNs >= context.limits.idleNs());
     }
 
     long usedNs() {

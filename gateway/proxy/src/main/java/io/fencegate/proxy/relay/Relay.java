@@ -39,6 +39,8 @@ final class Relay {
     /** The index of the stream that is polled first. It rotates, so that a busy one cannot take all the room. */
     private int first;
 
+    private boolean isLoginOutdated;
+
     Relay(final Upstreams servers) {
         this.servers = servers;
     }
@@ -159,10 +161,16 @@ final class Relay {
             hasEnded |= stream.isEnded();
         }
         if (hasEnded) {
+            isLoginOutdated |= streams.stream().anyMatch(RelayedStream::isLoginOutdated);
             streams.stream().filter(RelayedStream::isEnded).forEach(RelayedStream::close);
             streams.removeIf(RelayedStream::isEnded);
         }
         return workCount;
+    }
+
+    /** Whether the client must connect again, because only then does it send its current secret. */
+    boolean isLoginOutdated() {
+        return isLoginOutdated;
     }
 
     void close() {

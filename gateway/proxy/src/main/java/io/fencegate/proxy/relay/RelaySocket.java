@@ -89,6 +89,9 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
                 break;
             }
         }
+        if (relay.isLoginOutdated()) {
+            close();
+        }
         if (relay.output.isEmpty() && nowNs - sentNs >= RelayProtocol.HEARTBEAT_INTERVAL_NS) {
             relay.output.add(RelayProtocol.HEARTBEAT, 0, 0);
         } else if (!relay.output.isEmpty()) {

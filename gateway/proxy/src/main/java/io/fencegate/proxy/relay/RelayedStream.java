@@ -34,6 +34,7 @@ final class RelayedStream implements Upstream.Listener {
     private int messageLengthMax = -1;
 
     private boolean isEnded;
+    private boolean isLoginOutdated;
 
     /** What a stream is connected to. */
     record Target(StreamKind kind, int partition, int member) {}
@@ -88,6 +89,11 @@ final class RelayedStream implements Upstream.Listener {
         return queued == null ? 0 : queued.length();
     }
 
+    /** Whether it has ended because the sequencer refuses the secret that the client gave the proxy. */
+    boolean isLoginOutdated() {
+        return isLoginOutdated;
+    }
+
     boolean isEnded() {
         return isEnded;
     }
@@ -113,6 +119,7 @@ final class RelayedStream implements Upstream.Listener {
     public void onEnded(final LoginRefusal refusal, final String reason) {
         if (!isEnded) {
             isEnded = true;
+            isLoginOutdated = refusal == LoginRefusal.WRONG_CREDENTIALS;
             addClose(output, id, refusal, reason);
         }
     }

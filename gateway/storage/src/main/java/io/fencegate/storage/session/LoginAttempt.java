@@ -77,7 +77,7 @@ public final class LoginAttempt {
         if (state != State.CHALLENGED || signature == null && !check.accepts(bytes)) {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
-        signature = signature == null ? check.signature() : null;
+        signature = signature == null ? check.signature(bytes) : null;
         state = signature == null ? State.AUTHENTICATED : State.CHALLENGED;
         return null;
     }
