@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.fencegate.cluster.login.SessionPrincipal;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -15,7 +16,7 @@ import org.agrona.concurrent.AgentTerminationException;
 /**
  * Stops the node at the first throwable from the service that it wraps. Otherwise an exception would make this node
  * alone skip a committed message, and an error would leave a leader that looks alive but serves no client. Also records
- * each duty cycle, so that a stalled service is detected.
+ * each duty cycle, so that a stalled service is detected, and the open sessions.
  *
  * <p>Runs on the service thread.
  */
@@ -52,6 +53,9 @@ public final class FailStopService implements ClusteredService {
         cluster = startedCluster;
         try {
             service.onStart(startedCluster, snapshotImage);
+            if (snapshotImage != null) {
+                startedCluster.clientSessions().forEach(this::recordOpen);
+            }
         } catch (final Throwable t) {
             throw stopped("onStart", t);
         }
@@ -61,6 +65,7 @@ public final class FailStopService implements ClusteredService {
     public void onSessionOpen(final ClientSession session, final long timestamp) {
         try {
             service.onSessionOpen(session, timestamp);
+            recordOpen(session);
         } catch (final Throwable t) {
             throw stopped("onSessionOpen", t);
         }
@@ -70,6 +75,7 @@ public final class FailStopService implements ClusteredService {
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
         try {
             service.onSessionClose(session, timestamp, closeReason);
+            progress.principals().remove(session.id());
         } catch (final Throwable t) {
             throw stopped("onSessionClose", t);
         }
@@ -160,6 +166,11 @@ public final class FailStopService implements ClusteredService {
         } catch (final Throwable t) {
             throw stopped("doBackgroundWork", t);
         }
+    }
+
+    private void recordOpen(final ClientSession session) {
+        final SessionPrincipal logged = SessionPrincipal.decode(session.encodedPrincipal());
+        progress.principals().put(session.id(), logged.principal());
     }
 
     private AgentTerminationException stopped(final String callback, final Throwable cause) {

@@ -9,6 +9,7 @@ import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeSupervisor;
+import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.quorum.Confirmations;
@@ -144,6 +145,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                                 doorbell::wake)
                         .withSpareLength(memberContext.disk()::spareLength)
                         .withLimits(memberContext.limits().agreement()));
+        ConsensusSessions.ignoreUdpIngress(context);
     }
 
     @Override

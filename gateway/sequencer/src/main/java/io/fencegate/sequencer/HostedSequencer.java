@@ -7,10 +7,13 @@ import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeSupervisor;
+import io.fencegate.cluster.aeron.ConsensusSessions;
+import io.fencegate.cluster.aeron.SessionBindings;
 import io.fencegate.cluster.aeron.election.StaleLeaderFilter;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.login.LoginAuthenticator;
 import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.login.RemovedPrincipals;
 import io.fencegate.cluster.login.SessionLimit;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.quorum.Confirmations;
@@ -18,6 +21,7 @@ import io.fencegate.cluster.quorum.ConfirmedService;
 import io.fencegate.cluster.quorum.QuorumState;
 import io.fencegate.codecs.idle.ParkSignal;
 import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
@@ -28,6 +32,7 @@ import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
@@ -128,6 +133,15 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
             context.clusterTimeConsumerSupplier(consensus ->
                     new Confirmations(consensus, endpoints, staleLeaders, () -> false, quorum, serviceSignal::wake));
         }
+        if (isLoginRequired()) {
+            ConsensusSessions.install(context, this::guard);
+        }
+    }
+
+    private LongConsumer guard(final ConsensusSessions sessions) {
+        final Credentials credentials = config.load().admission().credentials();
+        return new SessionBindings(sessions, node::wakeDriver)
+                .andThen(new RemovedPrincipals(sessions, progress().principals(), credentials));
     }
 
     @Override

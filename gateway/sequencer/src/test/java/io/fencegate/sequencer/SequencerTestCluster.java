@@ -7,11 +7,15 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterCounters;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.order.LogClock;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.Credentials;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.charter.LeaseSettings;
+import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
@@ -46,6 +50,7 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     private SelfRepair repair = SelfRepair.NONE;
     private IdleMode idleMode = IdleMode.SLEEP;
     private int sessionsMax = 20;
+    private Credentials credentials = CredentialBook.NONE;
     private final Queue<String> stops = new ConcurrentLinkedQueue<>();
 
     SequencerTestCluster(final int size, final Path directory) {
@@ -62,6 +67,13 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
     SequencerTestCluster(final Path directory, final SequencerTimings timings, final int sessionsMax) {
         this(FreePorts.find("localhost", 3), directory, timings, UpkeepConfig.DEFAULT);
         this.sessionsMax = sessionsMax;
+        startAll();
+    }
+
+    /** Three nodes that require a login. */
+    SequencerTestCluster(final Path directory, final SequencerTimings timings, final Credentials credentials) {
+        this(FreePorts.find("localhost", 3), directory, timings, UpkeepConfig.DEFAULT);
+        this.credentials = credentials;
         startAll();
     }
 
@@ -118,13 +130,15 @@ final class SequencerTestCluster extends TestCluster<SequencerNode> {
 
     SequencerConfig config(final int memberId) {
         return new SequencerConfig(
-                memberId,
-                members,
-                new NodeStorage(directory(memberId), aeronDirectory(memberId), 0, NodeStorage.SEGMENT_LENGTH_MIN),
-                timings,
-                new SequencerConfig.Load(idleMode, sessionsMax),
-                new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of(KEY)),
-                upkeep);
+                        memberId,
+                        members,
+                        new NodeStorage(
+                                directory(memberId), aeronDirectory(memberId), 0, NodeStorage.SEGMENT_LENGTH_MIN),
+                        timings,
+                        new SequencerConfig.Load(idleMode, sessionsMax),
+                        new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of(KEY)),
+                        upkeep)
+                .withAdmission(new Admission(sessionsMax, credentials, Principal.ANONYMOUS));
     }
 
     String ingressEndpoints() {

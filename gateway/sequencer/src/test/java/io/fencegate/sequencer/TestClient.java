@@ -5,6 +5,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.aeron.security.CredentialsSupplier;
 import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.codecs.wire.DescribedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
@@ -88,6 +89,7 @@ final class TestClient implements AutoCloseable, EgressListener {
     private final MessageHeaderDecoder headerIn = new MessageHeaderDecoder();
     private String ingressEndpoints;
     private AeronCluster cluster;
+    private CredentialsSupplier credentials;
     private long resendNs;
 
     TestClient(final Path aeronDirectory, final String ingressEndpoints) {
@@ -102,6 +104,14 @@ final class TestClient implements AutoCloseable, EgressListener {
                 .termBufferSparseFile(true)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true));
+    }
+
+    void logInWith(final CredentialsSupplier login) {
+        credentials = login;
+    }
+
+    AeronCluster session() {
+        return cluster;
     }
 
     /** Where the cluster is from now on. */
@@ -281,6 +291,7 @@ final class TestClient implements AutoCloseable, EgressListener {
                     .aeronDirectoryName(driver.aeronDirectoryName())
                     .errorHandler(error -> {})
                     .egressListener(this)
+                    .credentialsSupplier(credentials)
                     .egressChannel("aeron:udp?endpoint=localhost:0")
                     .ingressChannel("aeron:udp")
                     .ingressEndpoints(ingressEndpoints)

@@ -64,10 +64,9 @@ public final class CredentialsCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "ACTION",
-            description =
-                    "add, remove, rotate or retire. Adding an existing principal replaces its secrets at once."
- + " rotate gives it a second secret, and retire removes the older one."
- + " Omit to list the principals.")
+            description = "add, remove, rotate or retire. Adding an existing principal replaces its secrets at once."
+                    + " rotate gives it a second secret, and retire removes the older one."
+                    + " Omit to list the principals.")
     private String action;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the principal.")
@@ -110,7 +109,10 @@ public final class CredentialsCommand implements Callable<Integer> {
         } else if (action.equals("retire")) {
             retire(new Principal(name));
         } else {
-            throw new CommandException(ExitCode.USAGE, "no such action: " + action + "; choose add or remove for a principal, or rotate or retire for its secret");
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no such action: " + action
+                            + "; choose add or remove for a principal, or rotate or retire for its secret");
         }
         return ExitCode.DONE.code();
     }
@@ -219,7 +221,8 @@ public final class CredentialsCommand implements Callable<Integer> {
         }
     }
 
-    private void printStored(final String outcome, final Principal principal, final String prefixText, final String secret) {
+    private void printStored(
+            final String outcome, final Principal principal, final String prefixText, final String secret) {
         final JsonObject json = new JsonObject().put(outcome, principal.name()).put("file", file.toString());
         String text = outcome + "=" + principal.name() + " file=" + file;
         if (!prefixText.isEmpty()) {

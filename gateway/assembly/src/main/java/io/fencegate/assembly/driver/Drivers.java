@@ -19,6 +19,7 @@ import io.fencegate.cluster.driver.DriverHeartbeat;
 import io.fencegate.transport.driver.ClockStepGuard;
 import io.fencegate.transport.driver.DriverExecutor;
 import io.fencegate.transport.driver.DriverLogs;
+import io.fencegate.transport.driver.server.MemberSendEndpoint;
 import io.fencegate.transport.driver.server.ReservedPortBinder;
 import io.fencegate.transport.driver.server.ValidatingReceiveEndpoint;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ public final class Drivers {
                     .dirDeleteOnStart(isOurs)
                     .dirDeleteOnShutdown(true)
                     .warnIfDirectoryExists(false);
+            MemberSendEndpoint.install(context);
             ClockStepGuard.install(context);
             ReservedPortBinder.install(context);
             final Optional<DriverLogs.Group> group =

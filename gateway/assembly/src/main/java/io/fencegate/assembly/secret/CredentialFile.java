@@ -11,14 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The credentials file of a running sequencer or gateway. A change applies to later logins. If the file becomes
- * unusable, the last valid credentials stay in effect. Each change and each failure is logged once.
+ * The credentials file of a running sequencer or gateway. If the file becomes unusable, the last valid credentials
+ * stay in effect. Each change and each failure is logged once.
  *
  * <p>Thread-safe, because the nodes of one process share it.
  */
 final class CredentialFile implements Credentials {
+    /** A file that is being overwritten can be valid and incomplete, and the removal of a principal ends sessions. */
+    static final long REMOVAL_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(1500);
+
     private final String role;
     private final Path file;
     private final ReloadedFile text;
@@ -26,6 +30,8 @@ final class CredentialFile implements Credentials {
     private final Terminal terminal;
     private volatile CredentialBook table;
     private Version version;
+    private Version versionSeen;
+    private long seenSinceNs;
     private String failureLast = "";
 
     /**
@@ -50,11 +56,23 @@ final class CredentialFile implements Credentials {
     }
 
     @Override
-    public synchronized void look() {
+    public void look() {
+        look(System.nanoTime());
+    }
+
+    synchronized void look(final long nowNs) {
         final Version now = Version.of(file);
+        if (now == null || !now.equals(versionSeen)) {
+            versionSeen = now;
+            seenSinceNs = nowNs;
+        }
         try {
             if (now == null || !now.equals(version)) {
-                update(read());
+                final CredentialBook read = read();
+                if (nowNs - seenSinceNs < REMOVAL_DELAY_NS && !read.names().containsAll(table.names())) {
+                    return;
+                }
+                update(read);
                 version = now; // Taken before the read, so a concurrent change is found next time.
             }
             failureLast = "";

@@ -31,6 +31,7 @@ class CredentialFileTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
     private final Terminal terminal = new Terminal(InputStream.nullInputStream(), err, err, Map.of());
+    private long nowNs;
 
     @Test
     void whatChangesIsTakenOverAndToldOnceAndWhatCannotBeUsedChangesNothing() throws IOException {
@@ -56,6 +57,9 @@ class CredentialFileTest {
         assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()));
 
         PrivateFile.replace(path, book("root").format());
+        assertSaid(file, "");
+        assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()), "the file may be half written");
+        nowNs += CredentialFile.REMOVAL_DELAY_NS;
         assertSaid(file, "the sequencer reloaded its credentials: principals=1");
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
     }
@@ -88,7 +92,7 @@ class CredentialFileTest {
     }
 
     private String saidBy(final CredentialFile file) {
-        file.look();
+        file.look(nowNs);
         AsideOutput.awaitPrinted();
         return said.toString(StandardCharsets.UTF_8);
     }

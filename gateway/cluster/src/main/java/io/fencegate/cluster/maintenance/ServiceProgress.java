@@ -1,9 +1,13 @@
 package io.fencegate.cluster.maintenance;
 
+import io.fencegate.core.access.Principal;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Shows that a service is running and how far it has applied the log. The service thread writes, any thread reads. */
 public final class ServiceProgress {
+    private final Map<Long, Principal> principals = new ConcurrentHashMap<>();
     private final AtomicLong dutyCycles = new AtomicLong();
     private final AtomicLong positionApplied = new AtomicLong();
 
@@ -26,5 +30,10 @@ public final class ServiceProgress {
     /** {@return the log position up to which the service has applied entries} */
     public long positionApplied() {
         return positionApplied.get();
+    }
+
+    /** Returns the principal of each open session, by its ID. Only the service thread changes the map. */
+    public Map<Long, Principal> principals() {
+        return principals;
     }
 }

@@ -179,6 +179,11 @@ public final class CredentialBook implements Credentials {
         return entries.containsKey(principal.name());
     }
 
+    /** Returns whether a principal is named and has no entry, so that its sessions must end. */
+    public boolean lacks(final Principal principal) {
+        return principal.isNamed() && !knows(principal);
+    }
+
     /**
      * Returns a principal's verifier. An unknown name gets a decoy that is the same on every call and accepts nothing,
      * so that a client cannot learn which names exist.

@@ -27,7 +27,9 @@ public record LoginCheck(LoginPlace serverKind, LoginHello hello, LoginVerifier 
 
     /** Returns the {@link ServerSignature} to send once the proof is accepted, or null if the client requested none. */
     public byte[] signature(final byte[] proof) {
-        return ServerSignature.isRequested(hello) ? verifier.sign(challenge.transcript(serverKind, hello), proof) : null;
+        return ServerSignature.isRequested(hello)
+                ? verifier.sign(challenge.transcript(serverKind, hello), proof)
+                : null;
     }
 
     /** Returns the signature for the principal's oldest secret, or null if the client requested none. */

@@ -1,9 +1,13 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
+import java.util.IdentityHashMap;
+import java.util.Map;
 
 /**
  * The streams of one kind of client (sessions or replays), the count of such clients, and the handover to their agent.
@@ -11,11 +15,15 @@ import io.fencegate.storage.session.SessionLimits;
  * <p>The admission agent's thread.
  */
 final class ClientGroup {
+    private final Map<ClientChannel, Principal> admitted = new IdentityHashMap<>();
     private final int requestsStreamId;
     private final int responsesStreamId;
     private final Handover handover;
     private final SessionLimits limits;
     private int clients;
+
+    /** The credentials with which all admitted clients were compared, or null. */
+    private CredentialBook checked;
 
     ClientGroup(
             final int requestsStreamId,
@@ -53,11 +61,32 @@ final class ClientGroup {
     /** Creates the session of a client that is connected and logged in, and hands it to its agent. */
     void admit(final PendingClient client, final long nowNs) {
         final Session session = new Session(limits, nowNs, client.prefix(), client.principal());
-        handover.admit(new ClientChannel(client.requests(), client.responses(), session, client.readPosition()));
+        final ClientChannel channel =
+                new ClientChannel(client.requests(), client.responses(), session, client.readPosition());
+        admitted.put(channel, client.principal());
+        // Its login may have begun before the last change.
+        checked = null;
+        handover.admit(channel);
+    }
+
+    /** Disconnects the clients whose principals the current credentials no longer have. */
+    void disconnectRemoved(final CredentialBook current) {
+        if (current != checked) {
+            checked = current;
+            admitted.forEach((channel, principal) -> {
+                if (current.lacks(principal)) {
+                    channel.disconnect();
+                }
+            });
+        }
     }
 
     /** Returns a client whose session has ended, or null. It holds its slot until {@link #releaseSlot}. */
     ClientChannel pollEnded() {
-        return handover.pollLeft();
+        final ClientChannel ended = handover.pollLeft();
+        if (ended != null) {
+            admitted.remove(ended);
+        }
+        return ended;
     }
 }

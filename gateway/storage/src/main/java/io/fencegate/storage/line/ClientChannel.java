@@ -7,7 +7,8 @@ import io.fencegate.storage.session.SessionEnd;
 
 /**
  * A client's Aeron streams and its session. The admission agent creates and closes it. In between, only the event loop
- * or the replay agent uses it, and it changes threads only through a {@link Handover}.
+ * or the replay agent uses it, and it changes threads only through a {@link Handover}. The exception is
+ * {@link #disconnect()}.
  */
 public final class ClientChannel {
     private final Image requests;
@@ -15,6 +16,7 @@ public final class ClientChannel {
     private final Session session;
     private final ReadPosition readPosition;
     private SessionEnd end;
+    private volatile boolean isDisconnected;
 
     /** Creates the channel of a client whose response publication is connected. */
     public ClientChannel(
@@ -44,6 +46,16 @@ public final class ClientChannel {
     /** Returns the client's position in its responses. */
     public ReadPosition read() {
         return readPosition;
+    }
+
+    /** Makes the serving agent end the session, as if the client had gone. Any thread. */
+    public void disconnect() {
+        isDisconnected = true;
+    }
+
+    /** Returns whether the client has gone or was disconnected. */
+    public boolean isClosed() {
+        return isDisconnected || requests.isClosed();
     }
 
     /** Returns why the session ended, or null while it is served. */

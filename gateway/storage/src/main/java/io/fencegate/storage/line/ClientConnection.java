@@ -105,7 +105,7 @@ final class ClientConnection extends FrameReader implements SessionConnection {
 
     @Override
     public boolean isClosed() {
-        return channel.requests().isClosed();
+        return channel.isClosed();
     }
 
     @Override

@@ -176,9 +176,7 @@ final class ReaderConnection {
             // A waiting client sends nothing, so its connection counts as a keep-alive.
             session().heard(cycleNs);
         }
-        return channel.requests().isClosed()
-                ? SessionEnd.CLIENT_GONE
-                : session().endDue(cycleNs);
+        return channel.isClosed() ? SessionEnd.CLIENT_GONE : session().endDue(cycleNs);
     }
 
     Session session() {

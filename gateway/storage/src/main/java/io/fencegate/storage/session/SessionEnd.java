@@ -4,7 +4,7 @@ package io.fencegate.storage.session;
 public enum SessionEnd {
     /** The client sent {@code Goodbye}. */
     GOODBYE,
-    /** The client's publication is gone. */
+    /** The client's publication is gone, or its principal was removed. */
     CLIENT_GONE,
     /** The client sent nothing within the session timeout. */
     SILENT,

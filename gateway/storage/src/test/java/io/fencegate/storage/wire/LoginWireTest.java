@@ -127,17 +127,27 @@ class LoginWireTest {
     }
 
     @Test
-    void otherCredentialsCountWithinASecondFromTheNextLoginOn() {
+    void onlyARemovedPrincipalsSessionsEnd() {
         final ChangingBook changing = new ChangingBook();
         fixture.credentials = changing;
         fixture.launch();
-        try (WireClient bob = fixture.ipc(BOB)) {
+        try (WireClient alice = fixture.ipc(ALICE);
+                WireClient bob = fixture.ipc(BOB);
+                WireClient follower = fixture.replaying(false)) {
+            WireLogin.of(alice, "alice", "alice");
+            assertEquals("Welcome ACCEPTED", alice.hello().brief());
             WireLogin.of(bob, "bob", "bob");
             assertEquals("Welcome ACCEPTED", bob.hello().brief());
-            changing.next = WireLogin.BOOK.without(new Principal("bob"));
-            Await.until("a look", () -> changing.book() == changing.next);
+            WireLogin.of(follower, "bob", "bob");
+            follower.sendReplay("orders/1", 0, 0, 0, true);
+            assertEquals("ReplayBegun FOUND", follower.reply().brief());
 
-            assertEquals("Opened OPENED", bob.open("orders/1", T1).brief());
+            final Principal removed = new Principal("bob");
+            changing.next =
+                    WireLogin.BOOK.without(removed).with(new Principal("alice"), WireLogin.BOOK.verifier(removed));
+
+            Await.until(() -> !bob.answers.isConnected() && !follower.answers.isConnected());
+            assertEquals("Opened OPENED", alice.open("orders/1", T1).brief(), "with her earlier secret");
         }
         try (WireClient bob = fixture.ipc(BOB)) {
             assertEquals("RequestRefused WRONG_CREDENTIALS", WireLogin.of(bob, "bob", "bob"));

@@ -6,7 +6,6 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.SendChannelEndpointSupplier;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.fencegate.transport.net.HostAddresses;
 import java.net.InetSocketAddress;
@@ -22,7 +21,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Runs on the driver's sender thread.
  */
-public class MemberSendEndpoint extends SendChannelEndpoint {
+public class MemberSendEndpoint extends BoundSendEndpoint {
     private static final SendChannelEndpointSupplier SUPPLIER = MemberSendEndpoint::new;
 
     private final List<Target> targets = new ArrayList<>();

@@ -26,6 +26,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * with invalid term parameters. Aeron's driver trusts these lengths: one false value takes its conductor outside the
  * log buffer, which stalls the publications of all clients. Drops are added to the driver's counter of invalid packets.
  *
+ * <p>It also drops datagrams for a client's stream that come from {@linkplain StreamSources another sender}.
+ *
  * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
  * <p>After 1.52, Aeron checks frame lengths itself (commits 14d4080aab and ba0aa08860). No upstream issue is known.
@@ -37,6 +39,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
 
     private final IngressValidator ingress = new IngressValidator();
     private final TermLengths termLengths = new TermLengths();
+    private final StreamSources sources;
     private final DataReader reader;
     private final AtomicCounter dropped;
     private MessageFilter filter;
@@ -47,6 +50,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context) {
         super(channel, dispatcher, statusIndicator, context);
+        sources = new StreamSources(context.nanoClock(), context.imageLivenessTimeoutNs());
         reader = new DataReader(this, context, super::receive);
         dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
     }
@@ -88,7 +92,7 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-        if (length < SetupFlyweight.HEADER_LENGTH || !termLengths.onSetup(header)) {
+        if (length < SetupFlyweight.HEADER_LENGTH || !sources.onSetup(header, source) || !termLengths.onSetup(header)) {
             dropped.incrementRelease();
             return;
         }
@@ -102,6 +106,10 @@ public sealed class ValidatingReceiveEndpoint extends ReceiveChannelEndpoint per
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
+        if (!sources.accepts(header.streamId(), header.sessionId(), source)) {
+            dropped.incrementRelease();
+            return 0;
+        }
         final int end = end(buffer, length);
         final boolean hasPadding = end > length;
         final int termLength = hasPadding

@@ -1,0 +1,80 @@
+package io.fencegate.transport.driver.server;
+
+import io.aeron.protocol.SetupFlyweight;
+import java.net.InetSocketAddress;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Binds each client's stream to the address and port that set it up. Aeron adds a datagram to the image whose IDs it
+ * names, whoever has sent it, and a login is valid for the whole image.
+ *
+ * <p>It guards {@code DataPacketDispatcher.onDataPacket}. No upstream issue is known.
+ *
+ * <p>Not thread-safe. It allocates only for setup messages.
+ */
+final class StreamSources {
+    /** Beyond it new streams are refused, because evicting one would unbind it. */
+    private static final int STREAMS_MAX = 1 << 16;
+
+    private final Long2ObjectHashMap<Source> sources = new Long2ObjectHashMap<>();
+    private final NanoClock clock;
+    private final long sweepIntervalNs;
+    private long sweptNs;
+
+    private static final class Source {
+        private final InetSocketAddress address;
+        private boolean isActive = true;
+
+        Source(final InetSocketAddress address) {
+            this.address = address;
+        }
+    }
+
+    /** {@code imageTimeoutNs} is how long the driver keeps the image of a silent stream. */
+    StreamSources(final NanoClock clock, final long imageTimeoutNs) {
+        this.clock = clock;
+        sweepIntervalNs = 2 * imageTimeoutNs;
+        sweptNs = clock.nanoTime();
+    }
+
+    /** Binds a new stream if it is a client's. Returns false if the message must be dropped. */
+    boolean onSetup(final SetupFlyweight setup, final InetSocketAddress sender) {
+        forgetSilent();
+        final long key = Hashing.compoundKey(setup.streamId(), setup.sessionId());
+        if (isOfClient(setup) && !sources.containsKey(key)) {
+            if (sources.size() == STREAMS_MAX) {
+                return false;
+            }
+            sources.put(key, new Source(sender));
+        }
+        return accepts(setup.streamId(), setup.sessionId(), sender);
+    }
+
+    /** Returns false if the stream is bound to another sender. */
+    boolean accepts(final int streamId, final int sessionId, final InetSocketAddress sender) {
+        final Source source = sources.get(Hashing.compoundKey(streamId, sessionId));
+        if (source == null) {
+            return true;
+        }
+        final boolean isOwner = source.address.equals(sender);
+        source.isActive |= isOwner;
+        return isOwner;
+    }
+
+    /** A gateway admits only streams that ask for a response channel. */
+    private static boolean isOfClient(final SetupFlyweight setup) {
+        return setup.streamId() == IngressValidator.STREAM_ID
+                || (setup.flags() & SetupFlyweight.SEND_RESPONSE_SETUP_FLAG) != 0;
+    }
+
+    private void forgetSilent() {
+        final long nowNs = clock.nanoTime();
+        if (nowNs - sweptNs >= sweepIntervalNs) {
+            sweptNs = nowNs;
+            sources.values().removeIf(source -> !source.isActive);
+            sources.values().forEach(source -> source.isActive = false);
+        }
+    }
+}
