@@ -7,6 +7,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.DataDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, directory in use, the journal was rolled back, or the partition has another one; 4 the journal is damaged;"
                     + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
-                    + " deleted, or a member was paused too long."
+                    + " deleted, or a member was paused too long or its disk is full."
         })
 public final class GatewayCommand extends ServerCommand {
     @Option(
@@ -65,6 +66,16 @@ public final class GatewayCommand extends ServerCommand {
                 ? configuration.get(Settings.GATEWAY_UDP_REQUESTS).stream().toList()
                 : node.entry(configuration, Settings.GATEWAY_MEMBERS, terminal()).stream()
                         .toList();
+    }
+
+    @Override
+    List<DataDisk> disks(final Configuration configuration, final Path directory) {
+        if (node == null) {
+            // A single gateway serves on a full disk.
+            return List.of();
+        }
+        final int index = node.index(configuration, Settings.GATEWAY_MEMBERS, terminal());
+        return List.of(DataDisks.ofMember(configuration, directory, index));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.init.Creation;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.DataDisk;
 import io.fencegate.assembly.role.OwnAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough shared memory,"
                     + " directory in use, or the journal was lost or replaced; 3 the sequencer did not register a new"
                     + " journal; 4 a stored file is damaged; 5 internal error or failed disk sync; 6 the shared memory"
-                    + " was lost, or the process was paused too long."
+                    + " was lost, the disk is full, or the process was paused too long."
         })
 public final class HostCommand extends ServerCommand {
     @Mixin
@@ -106,6 +107,11 @@ public final class HostCommand extends ServerCommand {
         }
         ProxySettings.requireFitForUp(configuration);
         OwnAddress.awaitOfNode(configuration, Settings.SEQUENCER_MEMBERS, node, components);
+    }
+
+    @Override
+    List<DataDisk> disks(final Configuration configuration, final Path directory) {
+        return List.of(DataDisks.ofMember(configuration, directory, node), DataDisks.ofSequencer(directory));
     }
 
     @Override

@@ -10,13 +10,17 @@ import io.fencegate.assembly.init.Preparation;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.assembly.process.DiskGuard;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,11 +100,20 @@ public final class InitCommand implements Callable<Integer> {
                 ? OptionalInt.empty()
                 : OptionalInt.of(node.index(configuration, Settings.GATEWAY_MEMBERS, terminal));
         final Site site = new Site(configuration, options.directory(terminal), index).requireValid();
+        index.ifPresent(member -> awaitSpace(site, member));
         print(
                 site,
                 Preparation.run(
                         site, floor.floor(configuration, replaces), replaces, wait, checkWait.duration(), terminal));
         return ExitCode.DONE.code();
+    }
+
+    /** A unit whose {@code init} failed again and again would not be started any more. */
+    private void awaitSpace(final Site site, final int member) {
+        new DiskGuard(List.of(DataDisks.beforeMember(site.directory(), member)))
+                .awaitSpace(
+                        pauseMs -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs)),
+                        terminal::printNotice);
     }
 
     private void print(final Site site, final Preparation.Result result) {

@@ -8,6 +8,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.DataDisk;
 import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,8 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
                     + " not enough shared memory, or directory in use; 3 no leader elected;"
-                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost."
+                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost,"
+                    + " or the disk is full."
         })
 public final class SequencerCommand extends ServerCommand {
     @Option(
@@ -67,6 +69,11 @@ public final class SequencerCommand extends ServerCommand {
                 ? List.of()
                 : node.entry(configuration, Settings.SEQUENCER_MEMBERS, terminal()).stream()
                         .toList();
+    }
+
+    @Override
+    List<DataDisk> disks(final Configuration configuration, final Path directory) {
+        return List.of(DataDisks.ofSequencer(directory));
     }
 
     @Override

@@ -17,6 +17,9 @@ import io.fencegate.assembly.output.Progress;
 import io.fencegate.assembly.output.ServerLog;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.DataDisk;
+import io.fencegate.assembly.process.DiskGuard;
+import io.fencegate.assembly.process.ProcessHalt;
 import io.fencegate.assembly.process.ShutdownSignal;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.ControlGroup;
@@ -138,17 +141,32 @@ public abstract class ServerCommand implements Callable<Integer> {
         return List.of();
     }
 
+    /** Returns the disks of this process's sequencer nodes and gateway members. */
+    List<DataDisk> disks(final Configuration configuration, final Path directory) {
+        return List.of();
+    }
+
     /** Makes the checks, and waits for the addresses, that the ports for health and status need. */
     protected void beforeListening(final Configuration configuration, final Components components) {
         // Most commands have none.
     }
 
     private void serve(final ShutdownSignal shutdown, final Configuration configuration, final Components components) {
+        final DiskGuard disks = new DiskGuard(disks(configuration, options.directory(terminal)));
         try (ProcessMetrics metrics =
                         ProcessMetrics.start(configuration, options.directory(terminal), role, components);
                 StatusPorts status = new StatusPorts(configuration, metrics, ownAddresses(configuration));
                 components) {
-            final ServerEndpoints endpoints = launchWithProgress(configuration, components);
+            DataDirectory.requireNoBackup(options.directory(terminal));
+            components.add(ProcessHalt.explainWith(disks));
+            metrics.reportFullDiskWhile(disks::isWaiting);
+            disks.awaitSpace(
+                    pauseMs -> {
+                        shutdown.await(pauseMs);
+                        components.checkDuringStartUp();
+                    },
+                    notice -> ServerLog.writeLater(Level.WARN, notice));
+            final ServerEndpoints endpoints = disks.start(() -> launchWithProgress(configuration, components));
             metrics.onStarted(endpoints);
             status.onStarted(endpoints);
             printReady(endpoints);
@@ -161,7 +179,6 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     private ServerEndpoints launchWithProgress(final Configuration configuration, final Components components) {
-        DataDirectory.requireNoBackup(options.directory(terminal));
         final Progress progress = Progress.start(terminal, role + " is still starting");
         try {
             return launch(configuration, options.directory(terminal), components);

@@ -10,9 +10,11 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.ServerEndpoints;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.process.DataDisk;
 import io.fencegate.assembly.role.SequencerSize;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -36,7 +38,8 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, directory in use, or a journal was lost or rolled back; 3 no leader elected; 4 a stored file is damaged;"
-                    + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost."
+                    + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost,"
+                    + " or the disk is full."
         })
 public final class UpCommand extends ServerCommand {
     @Option(
@@ -88,6 +91,13 @@ public final class UpCommand extends ServerCommand {
     @Override
     protected Configuration withDefaults(final Configuration configuration, final Path directory) {
         return SequencerSize.withDefault(configuration, directory, ClusterSize.ONE);
+    }
+
+    @Override
+    List<DataDisk> disks(final Configuration configuration, final Path directory) {
+        return configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                ? List.of()
+                : List.of(DataDisks.ofSequencer(directory));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.slf4j.event.Level;
 
@@ -22,16 +23,19 @@ import org.slf4j.event.Level;
  * <p>The main thread starts and closes it; requests run on the HTTP server's threads.
  */
 public final class ProcessMetrics implements AutoCloseable {
+    private final Path directory;
     private final Components components;
     private final String role;
     private final boolean isHost;
     private final HealthCheck check;
     private volatile boolean isStarted;
+    private volatile BooleanSupplier isDiskFull = () -> false;
     private MetricsServer server;
     private String address;
 
     private ProcessMetrics(
             final Configuration configuration, final Path directory, final String role, final Components components) {
+        this.directory = directory;
         this.components = components;
         isHost = role.equals("server");
         // A driver and a single gateway share one counters file, so the role distinguishes them. `up` has every role.
@@ -53,6 +57,11 @@ public final class ProcessMetrics implements AutoCloseable {
         return metrics;
     }
 
+    /** Shows the servers that have not started as {@code DISK_FULL} while a condition holds. */
+    public void reportFullDiskWhile(final BooleanSupplier condition) {
+        isDiskFull = condition;
+    }
+
     /** Lets the readiness check pass from now on, and adds the bound address to the endpoints. */
     public void onStarted(final ServerEndpoints endpoints) {
         if (server != null) {
@@ -68,6 +77,11 @@ public final class ProcessMetrics implements AutoCloseable {
         return check.read();
     }
 
+    /** Returns the data directory of this process. */
+    Path directory() {
+        return directory;
+    }
+
     /** Returns whether this process is {@code fencegate server}. */
     boolean isHost() {
         return isHost;
@@ -77,6 +91,9 @@ public final class ProcessMetrics implements AutoCloseable {
     String stateOfMissing() {
         if (components.isStopping()) {
             return "STOPPING";
+        }
+        if (isDiskFull.getAsBoolean()) {
+            return "DISK_FULL";
         }
         return isStarted ? "RESTARTING" : "STARTING";
     }
@@ -125,7 +142,7 @@ public final class ProcessMetrics implements AutoCloseable {
             return "STOPPING";
         }
         if (!isStarted) {
-            return found.isReady() || !found.isLive() ? "STARTING" : found.state();
+            return found.isReady() || !found.isLive() ? stateOfMissing() : found.state();
         }
         final boolean mayRestart = found.isMember()
                 || isHost && found.role().equals(ProxyStats.ROLE)

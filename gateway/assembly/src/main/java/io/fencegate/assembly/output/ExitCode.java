@@ -14,7 +14,7 @@ public enum ExitCode {
     VIOLATION(4),
     /** An internal error or a failed disk sync. */
     IMPOSSIBLE(5),
-    /** The media driver or the cluster was lost. */
+    /** The media driver or the cluster was lost, or the disk of a Raft node is full. A server should be restarted. */
     LOST(6),
     /** The user's program is not executable. Shells use the same code. */
     COMMAND_NOT_EXECUTABLE(126),

@@ -1,10 +1,12 @@
 package io.fencegate.assembly.process;
 
+import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.FailureText;
 import io.fencegate.assembly.output.ServerLog;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.event.Level;
@@ -21,12 +23,20 @@ public final class ProcessHalt {
 
     private static final List<Path> DIRECTORIES = new CopyOnWriteArrayList<>();
 
+    private static volatile DiskGuard disks = new DiskGuard(List.of());
+
     private ProcessHalt() {}
 
     /** Makes an uncaught exception in any thread halt the process. */
     public static void haltOnUncaughtException() {
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> halt(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
+    }
+
+    /** Has a halt that a full disk explains name that disk, and ask for a restart. Closing cancels that. */
+    public static AutoCloseable explainWith(final DiskGuard guard) {
+        disks = guard;
+        return () -> disks = new DiskGuard(List.of());
     }
 
     /** Adds a bounded step to a halt for a lost media driver, which leaves the journal sound. Closing removes it. */
@@ -59,14 +69,21 @@ public final class ProcessHalt {
      */
     public static void halt(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {
+            int status = exitCode.code();
             try {
-                logErrorsAndReason(
-                        "stopped: " + where + " exit=" + exitCode.code() + " " + FailureText.describe(failure));
+                final String cause = FailureText.describe(failure);
+                final Optional<CommandException> full = disks.explain(exitCode, where + " " + cause);
+                if (full.isPresent()) {
+                    status = full.get().exitCode().code();
+                    logErrorsAndReason("stopped: " + full.get().getMessage() + " exit=" + status);
+                } else {
+                    logErrorsAndReason("stopped: " + where + " exit=" + status + " " + cause);
+                }
                 if (exitCode == ExitCode.LOST) {
                     ON_DRIVER_LOST.forEach(Runnable::run);
                 }
             } finally {
-                freeAndHalt(exitCode.code());
+                freeAndHalt(status);
             }
         }
     }

@@ -78,7 +78,7 @@ final class MemberJournal implements ReplicaJournal, Donor {
     private void awaitRoom() {
         if (journal.isDiskFull()) {
             throw new UnfitMemberException("the disk is full, so this member cannot store the cluster's records:"
-                    + " position=" + (appender.position() + 1) + "; free some space and start it again");
+                    + " position=" + (appender.position() + 1));
         }
         idle.run();
     }

@@ -1,6 +1,5 @@
 package io.fencegate.verification.combined;
 
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.StoredCeiling;
@@ -152,9 +151,6 @@ final class ServerSteps {
         final Gateway gateway = partition.gateway();
         final Member node = anyNode();
         final long refused = refusedAsFull();
-        if (gateway.isReplicated()) {
-            node.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
-        }
         // Sealing a segment frees space, so the disk is filled repeatedly.
         partition.awaitUnderFullLoad("the full disk to take effect", () -> {
             node.disk().fill();
@@ -164,7 +160,6 @@ final class ServerSteps {
         if (gateway.isReplicated()) {
             // It may be about to exit.
             gateway.stop(List.of(node), false);
-            node.tolerate();
             gateway.start();
         }
     }

@@ -17,26 +17,14 @@ final class DiskFaults {
 
     private DiskFaults() {}
 
-    /** The member must stop. As an operator would, the harness then frees space and starts it again. */
+    /** The member must stop, and rejoin without help once there is space. */
     static void fill(final Injection fault) {
         final Member member = fault.target();
-        member.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
-        // The member frees space when it truncates a finished segment, so the disk is filled repeatedly.
-        fault.supervisor().await(member + " to stop with a full disk", () -> {
-            member.disk().fill();
-            return !member.isAlive();
-        });
+        member.fillDiskUntilExit(fault.supervisor());
         fault.workload().awaitService();
         member.disk().free();
         final long position = fault.cluster().commitPosition();
-        fault.supervisor()
-                .await(
-                        member + " to catch up or exit",
-                        () -> member.isDown() || fault.cluster().isHealthy(position));
-        member.tolerate();
-        if (member.isDown()) {
-            member.start();
-        }
+        fault.supervisor().await(member + " to catch up", () -> fault.cluster().isHealthy(position));
     }
 
     static void wipe(final Injection fault) {

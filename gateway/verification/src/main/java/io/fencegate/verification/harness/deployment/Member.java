@@ -1,8 +1,10 @@
 package io.fencegate.verification.harness.deployment;
 
 import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.harness.server.Supervisor;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -40,6 +42,19 @@ public final class Member extends SupervisedServer {
     /** Returns the disk, whose root is its data directory. */
     public Disk disk() {
         return disk;
+    }
+
+    /** Fills the disk of a node or member under load. It must exit, and name the disk in its last line. */
+    public void fillDiskUntilExit(final Supervisor supervisor) {
+        // It frees space when it truncates a finished segment, so the disk is filled repeatedly.
+        supervisor.await(this + " to stop with a full disk", () -> {
+            disk.fill();
+            return !isAlive();
+        });
+        final List<String> tail = logTail();
+        if (!tail.get(tail.size() - 1).contains("the disk is full: dir=" + disk.root())) {
+            throw Checks.violation(this + " did not name its full disk; its log ends: " + tail);
+        }
     }
 
     /** Returns the directory of the Raft log and snapshots. */

@@ -1,0 +1,39 @@
+package io.fencegate.app.server;
+
+import io.aeron.archive.Archive;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
+import io.fencegate.assembly.directory.GatewayDirectory;
+import io.fencegate.assembly.process.DataDisk;
+import java.nio.file.Path;
+
+/** The free space that each kind of Raft node needs in a data directory. */
+final class DataDisks {
+    /** For the files that a start creates, and the first entries of the log. */
+    private static final long START_LENGTH = 32 << 20;
+
+    private DataDisks() {}
+
+    static DataDisk ofSequencer(final Path directory) {
+        return new DataDisk(DataDirectory.sequencer(directory), raftMin(), raftMin() + START_LENGTH);
+    }
+
+    /** A member stops when its journal's next segment would leave less than half of the disk reserve. */
+    static DataDisk ofMember(final Configuration configuration, final Path directory, final int node) {
+        final long journalMin =
+                configuration.get(Settings.JOURNAL_FREE_FLOOR) / 2 + configuration.get(Settings.JOURNAL_SEGMENT_LENGTH);
+        return new DataDisk(
+                GatewayDirectory.member(directory, node), raftMin(), Math.max(raftMin(), journalMin) + START_LENGTH);
+    }
+
+    /** For {@code init}, which waits only while the member could not start at all. */
+    static DataDisk beforeMember(final Path directory, final int node) {
+        return new DataDisk(GatewayDirectory.member(directory, node), raftMin(), raftMin());
+    }
+
+    /** With less, Aeron's archive records neither the log of a new term nor a snapshot. */
+    private static long raftMin() {
+        return Archive.Configuration.lowStorageSpaceThreshold();
+    }
+}
