@@ -11,48 +11,43 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each value of the chart of release e52a50a0 keeps its default, its range and its effect. Values may be added. */
+/** Each value of a released chart keeps its default, its range and its effect. Values may be added. */
 final class ReleasedChartTest {
-    private static final Path RELEASE = Path.of("released/e52a50a0").toAbsolutePath();
+    private static final Path RELEASES = Path.of("released").toAbsolutePath();
     private static final Path CURRENT = Path.of(Helm.CHART);
 
     @TempDir
     private Path directory;
 
-    private Path released;
-
-    @BeforeEach
-    void unpack() throws Exception {
-        Program.start(directory, "tar", "xzf", RELEASE.resolve("chart.tar.gz").toString(), "-C", directory.toString())
-                .succeed();
-        released = directory.resolve("chart");
-    }
-
-    @Test
-    void everyDefaultIsKept() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"e52a50a0", "1da1b4e5"})
+    void everyDefaultIsKept(final String release) throws Exception {
         final Set<String> current = read(CURRENT.resolve("values.yaml"));
 
-        assertEquals(Set.of(), without(read(released.resolve("values.yaml")), current));
+        assertEquals(Set.of(), without(read(unpack(release).resolve("values.yaml")), current));
     }
 
-    @Test
-    void theSchemaKeepsEveryTypeChoiceAndLimit() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"e52a50a0", "1da1b4e5"})
+    void theSchemaKeepsEveryTypeChoiceAndLimit(final String release) throws Exception {
         final Set<String> current = read(CURRENT.resolve("values.schema.json"));
 
-        assertEquals(Set.of(), without(read(released.resolve("values.schema.json")), current));
+        assertEquals(Set.of(), without(read(unpack(release).resolve("values.schema.json")), current));
     }
 
-    @Test
-    void theSampleValuesChangeEveryDefault() throws IOException {
-        final Set<String> defaults = read(released.resolve("values.yaml"));
-        final Set<String> samples = read(RELEASE.resolve("values-replicated.yaml"));
-        samples.addAll(read(RELEASE.resolve("values-single.yaml")));
+    @ParameterizedTest
+    @ValueSource(strings = {"e52a50a0", "1da1b4e5"})
+    void theSampleValuesChangeEveryDefault(final String release) throws Exception {
+        final Set<String> defaults = read(unpack(release).resolve("values.yaml"));
+        final Set<String> samples = read(RELEASES.resolve("e52a50a0/values-replicated.yaml"));
+        samples.addAll(read(RELEASES.resolve("e52a50a0/values-single.yaml")));
+        samples.addAll(read(RELEASES.resolve("1da1b4e5/values-server.yaml")));
         final Set<String> changed = without(samples, defaults);
 
         defaults.removeIf(value -> changed.stream().anyMatch(sample -> sample.startsWith(value.split("=")[0])));
@@ -62,10 +57,20 @@ final class ReleasedChartTest {
 
     /** Compares only what the values change, so that the rest of the templates is free to change. */
     @ParameterizedTest
-    @ValueSource(strings = {"values-replicated.yaml", "values-single.yaml"})
-    void everyValueHasItsReleasedEffect(final String file) throws Exception {
+    @CsvSource({
+        "e52a50a0, e52a50a0/values-replicated.yaml",
+        "e52a50a0, e52a50a0/values-single.yaml",
+        "1da1b4e5, e52a50a0/values-replicated.yaml",
+        "1da1b4e5, e52a50a0/values-single.yaml",
+        "1da1b4e5, 1da1b4e5/values-server.yaml",
+        "1da1b4e5, e52a50a0/values-replicated.yaml 1da1b4e5/values-server-replicated.yaml"
+    })
+    void everyValueHasItsReleasedEffect(final String release, final String files) throws Exception {
         Program.assumeInstalled("helm");
-        final String values = " --values " + RELEASE.resolve(file);
+        final Path released = unpack(release);
+        final String values = Stream.of(files.split(" "))
+                .map(file -> " --values " + RELEASES.resolve(file))
+                .collect(Collectors.joining());
         final Set<String> plain = render(released.toString());
         final Set<String> configured = render(released + values);
         final Set<String> added = without(configured, plain);
@@ -77,6 +82,13 @@ final class ReleasedChartTest {
         assertEquals(Set.of(), without(added, current), "fields that the values no longer set");
         removed.retainAll(current);
         assertEquals(Set.of(), removed, "fields that the values no longer remove");
+    }
+
+    private Path unpack(final String release) throws Exception {
+        final Path archive = RELEASES.resolve(release).resolve("chart.tar.gz");
+        Program.start(directory, "tar", "xzf", archive.toString(), "-C", directory.toString())
+                .succeed();
+        return directory.resolve("chart");
     }
 
     private Set<String> render(final String arguments) throws Exception {
