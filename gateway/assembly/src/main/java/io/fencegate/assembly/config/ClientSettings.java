@@ -66,7 +66,7 @@ public final class ClientSettings {
         }
         try {
             final Optional<String> secret = ClusterSecret.read(file.get());
-            final Login login = secret.isPresent() ? operatorOf(secret.get(), file.get()) : LoginFile.read(file.get());
+            final Login login = secret.isPresent() ? operatorOf(secret.get(), file.get()).reloadingFrom(() -> operatorSecretIn(file.get())) : LoginFile.read(file.get());
             return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
         } catch (final IllegalArgumentException noLogin) {
             throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
@@ -76,6 +76,12 @@ public final class ClientSettings {
                     "cannot read the credentials: file=" + file.get() + " reason="
                             + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
         }
+    }
+
+    private static byte[] operatorSecretIn(final Path file) throws IOException {
+        final String text = ClusterSecret.read(file)
+                .orElseThrow(() -> new IOException("it is no longer a readable secret file: file=" + file));
+        return operatorOf(text, file).secret();
     }
 
     private static Login operatorOf(final String secret, final Path file) {

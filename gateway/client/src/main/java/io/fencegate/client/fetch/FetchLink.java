@@ -382,7 +382,7 @@ public final class FetchLink implements AutoCloseable {
                 return;
             }
             connection.lose("verdict=" + verdict);
-            if (LeaderSearch.isFinal(verdict)) {
+            if (LeaderSearch.isFinal(verdict) && !gateway.toleratesRefusal(verdict)) {
                 // A gateway of an earlier release cannot decode the requests.
                 failAll(verdict == Verdict.MALFORMED ? Verdict.UNSUPPORTED : verdict);
             }

@@ -65,6 +65,7 @@ public final class GatewayLink implements AutoCloseable {
     private GatewayWentBackException wentBack;
     private boolean isWentBackUnreported;
     private Verdict helloRefusal;
+    private boolean isRefusalTolerated;
     private String lossReason = "";
     private long sessionCount;
     private long linkPolledNs;
@@ -358,7 +359,7 @@ public final class GatewayLink implements AutoCloseable {
             session = new GatewaySession(channels, false, settings.clientId(), sessionCount + 1, settings.label());
             sessionCount++;
             // Another gateway may be at that address by now, or the credentials may have changed.
-            helloRefusal = isFinal(helloRefusal) ? null : helloRefusal;
+            helloRefusal = isRefusalFinal() ? null : helloRefusal;
             helloRetry.next(nowNs);
         } catch (final AeronException | IllegalStateException ex) {
             link.onError(ex);
@@ -386,6 +387,7 @@ public final class GatewayLink implements AutoCloseable {
     private void drop(final long nowNs) {
         if (session.refusal() != null) {
             helloRefusal = session.refusal();
+            isRefusalTolerated = address.toleratesRefusal(helloRefusal);
         }
         lossReason = session.lossReason();
         CloseHelper.close(session);
@@ -422,7 +424,7 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns the exception for a call that has timed out. */
     public FencegateException unreachable(final String details) {
-        if (helloRefusal == Verdict.SESSION_LIMIT || isFinal(helloRefusal)) {
+        if (helloRefusal == Verdict.SESSION_LIMIT || isRefusalFinal()) {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
         if (finder != null) {
@@ -447,12 +449,12 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns the verdict with which the gateway refuses this client for good, or null. */
     public Verdict refusal() {
-        return isFinal(helloRefusal) ? helloRefusal : null;
+        return isRefusalFinal() ? helloRefusal : null;
     }
 
     /** Whether retrying cannot help. The current calls fail, and a later call connects again. */
-    private static boolean isFinal(final Verdict refusal) {
-        return LeaderSearch.isFinal(refusal);
+    private boolean isRefusalFinal() {
+        return LeaderSearch.isFinal(helloRefusal) && !isRefusalTolerated;
     }
 
     /** Returns the longest payload in bytes, as of the last session. */

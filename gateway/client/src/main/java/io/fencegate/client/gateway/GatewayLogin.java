@@ -43,8 +43,11 @@ final class GatewayLogin implements FragmentHandler {
         isServerAccepted = !login.isServerSignatureRequired();
     }
 
-    /** Starts a login after {@code LOGIN_REQUIRED}, once per connection. Returns whether it did. */
+    /** Takes a refusal, and starts a login at the first {@code LOGIN_REQUIRED}. Returns whether it did. */
     boolean start(final Verdict refusal) {
+        if (refusal == Verdict.WRONG_CREDENTIALS && exchange != null) {
+            exchange.onRefused();
+        }
         if (refusal != Verdict.LOGIN_REQUIRED
                 || exchange != null
                 || !login.principal().isNamed()) {
@@ -92,6 +95,7 @@ final class GatewayLogin implements FragmentHandler {
         if (isAcceptable && templateId == LoginAcceptedDecoder.TEMPLATE_ID) {
             isInProgress = false;
             isServerAccepted = true;
+            exchange.onAccepted();
         } else if (isInProgress && templateId == LoginChallengeDecoder.TEMPLATE_ID) {
             onChallenge(buffer, offset + WireLimits.HEADER_LENGTH + header.blockLength(), offset + size);
         } else if (isAcceptable || templateId == RequestRefusedDecoder.TEMPLATE_ID) {

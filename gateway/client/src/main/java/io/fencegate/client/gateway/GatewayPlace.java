@@ -6,6 +6,8 @@ import io.aeron.driver.Configuration;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginPlace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -170,6 +172,12 @@ public final class GatewayPlace {
                     : relayed.link().addresses().toString();
         }
         return ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
+    }
+
+    /** Returns whether a verdict, which may be null, refuses a login that is worth repeating during a rotation. */
+    public boolean toleratesRefusal(final Verdict verdict) {
+        return (verdict == Verdict.WRONG_CREDENTIALS || verdict == Verdict.LOGIN_REQUIRED)
+                && login.secrets().toleratesRefusal(LoginPlace.GATEWAY, System.nanoTime());
     }
 
     Relayed relayed() {

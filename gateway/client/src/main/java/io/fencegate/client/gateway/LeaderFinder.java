@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
  */
 public final class LeaderFinder implements AutoCloseable {
     private final Supplier<Aeron> driver;
+    private final GatewayPlace gateway;
     private final List<GatewayPlace> members;
     private final long clientId;
     private final String label;
@@ -42,6 +43,7 @@ public final class LeaderFinder implements AutoCloseable {
             final String label,
             final CallTimes times) {
         this.driver = driver;
+        this.gateway = gateway;
         this.members = gateway.members();
         this.clientId = clientId;
         this.label = label;
@@ -97,9 +99,10 @@ public final class LeaderFinder implements AutoCloseable {
         return search.isRunning();
     }
 
-    /** See {@link LeaderSearch#majorityRefusal()}. */
+    /** Returns {@link LeaderSearch#majorityRefusal()}, or null while the secret may be in a rotation. */
     public Verdict refusal() {
-        return search.majorityRefusal();
+        final Verdict refusal = search.majorityRefusal();
+        return gateway.toleratesRefusal(refusal) ? null : refusal;
     }
 
     /** Returns a sentence to append to the details of a timeout; empty if no search is in progress. */

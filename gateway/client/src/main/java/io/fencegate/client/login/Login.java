@@ -1,5 +1,6 @@
 package io.fencegate.client.login;
 
+import io.fencegate.client.secret.SecretTracker;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.core.login.Scram;
@@ -12,13 +13,13 @@ import java.util.concurrent.Executor;
 
 /**
  * A principal's credentials for the sequencer and the gateway. Derived keys are cached, so reconnects skip the slow key
- * derivation.
+ * derivation. A login from {@link LoginFile#read} follows the changes of its file.
  *
  * <p>Thread-safe. The secret never appears in {@code toString()} or in an exception.
  */
 public final class Login {
     /** No credentials: the client is anonymous. */
-    public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0], false, null);
+    public static final Login NONE = new Login(Principal.ANONYMOUS, new SecretTracker(new byte[0]), false, null);
 
     /** Shortest secret, in bytes. */
     public static final int SECRET_LENGTH_MIN = 12;
@@ -26,32 +27,35 @@ public final class Login {
     /** Longest secret, in bytes. */
     public static final int SECRET_LENGTH_MAX = 1024;
 
-    /** The sequencer and the gateway may have different credentials files, and each file may change. */
-    private static final int KEYS_MAX = 4;
+    /** The sequencer and the gateway may have different credentials files, and the files and the secret may change. */
+    private static final int KEYS_MAX = 8;
 
-    private final Map<String, byte[]> keys = Collections.synchronizedMap(new LinkedHashMap<>() {
+    private final Map<KeyInput, byte[]> keys = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(final Map.Entry<String, byte[]> eldest) {
+        protected boolean removeEldestEntry(final Map.Entry<KeyInput, byte[]> eldest) {
             return size() > KEYS_MAX;
         }
     });
     private final Principal principal;
-    private final byte[] secret;
+    private final SecretTracker secrets;
     private final boolean isServerSignatureRequired;
 
     /** Null if the thread that logs in derives the keys. */
     private final Executor derivations;
 
+    /** The secret is compared by identity. */
+    private record KeyInput(byte[] secret, String salt, int iterations) {}
+
     private Login(
             final Principal principal,
-            final byte[] secret,
+            final SecretTracker secrets,
             final boolean isServerSignatureRequired,
             final Executor derivations) {
         this.derivations = derivations;
         this.principal = principal;
-        this.secret = secret;
+        this.secrets = secrets;
         this.isServerSignatureRequired = isServerSignatureRequired;
     }
 
@@ -72,7 +76,7 @@ public final class Login {
             throw new IllegalArgumentException("a secret must be " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
                     + " bytes long: name=" + name + " length=" + bytes.length);
         }
-        return new Login(new Principal(name), bytes, false, null);
+        return new Login(new Principal(name), new SecretTracker(bytes), false, null);
     }
 
     /**
@@ -86,7 +90,7 @@ public final class Login {
         if (!principal.isNamed()) {
             throw new IllegalArgumentException("a server signature cannot be required without credentials");
         }
-        return new Login(principal, secret, true, derivations);
+        return new Login(principal, secrets, true, derivations);
     }
 
     /**
@@ -96,7 +100,17 @@ public final class Login {
      * @return a copy without cached keys
      */
     public Login derivingKeysOn(final Executor executor) {
-        return new Login(principal, secret, isServerSignatureRequired, executor);
+        return new Login(principal, secrets, isServerSignatureRequired, executor);
+    }
+
+    /**
+     * Internal: makes each login read the secret again.
+     *
+     * @param source reads this principal's secret
+     * @return a copy without cached keys
+     */
+    public Login reloadingFrom(final SecretTracker.Source source) {
+        return new Login(principal, new SecretTracker(secret(), source), isServerSignatureRequired, derivations);
     }
 
     /** {@return whether servers must authenticate themselves; false by default} */
@@ -109,32 +123,37 @@ public final class Login {
         return principal;
     }
 
-    /** {@return a copy of the secret in UTF-8} Internal: for the login at a proxy. */
+    /** {@return a copy of the secret in UTF-8} Internal. */
     public byte[] secret() {
-        return secret.clone();
+        return secrets.next().clone();
+    }
+
+    /** {@return what chooses the secret of each login} Internal. */
+    public SecretTracker secrets() {
+        return secrets;
     }
 
     /**
      * Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. Returns null if it
      * is being derived on another thread.
      */
-    byte[] clientKey(final LoginChallenge challenge) {
-        final String cacheKey = challenge.iterations() + " " + HexFormat.of().formatHex(challenge.salt());
+    byte[] clientKey(final byte[] secret, final LoginChallenge challenge) {
+        final KeyInput cacheKey = new KeyInput(secret, HexFormat.of().formatHex(challenge.salt()), challenge.iterations());
         if (derivations == null) {
-            return keys.computeIfAbsent(cacheKey, any -> derive(challenge));
+            return keys.computeIfAbsent(cacheKey, any -> derive(secret, challenge));
         }
         if (!keys.containsKey(cacheKey)) {
             // Outside the map's lock, which the event loop takes.
             derivations.execute(() -> {
                 if (!keys.containsKey(cacheKey)) {
-                    keys.put(cacheKey, derive(challenge));
+                    keys.put(cacheKey, derive(secret, challenge));
                 }
             });
         }
         return keys.get(cacheKey);
     }
 
-    private byte[] derive(final LoginChallenge challenge) {
+    private static byte[] derive(final byte[] secret, final LoginChallenge challenge) {
         return Scram.clientKey(secret, challenge.salt(), challenge.iterations());
     }
 

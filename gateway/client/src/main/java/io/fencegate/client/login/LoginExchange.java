@@ -26,6 +26,9 @@ public final class LoginExchange implements CredentialsSupplier {
     private boolean isSigned;
     private boolean isForged;
 
+    /** Null until a proof has been sent. */
+    private byte[] secret;
+
     /**
      * Creates an exchange.
      *
@@ -62,10 +65,12 @@ public final class LoginExchange implements CredentialsSupplier {
             refusal = LoginRefusal.LOGIN_REQUIRED;
             return EMPTY;
         }
-        final byte[] clientKey = login.clientKey(challenge);
+        final byte[] chosen = login.secrets().next();
+        final byte[] clientKey = login.clientKey(chosen, challenge);
         if (clientKey == null) {
             return EMPTY;
         }
+        secret = chosen;
         final byte[] transcript = challenge.transcript(serverKind, hello);
         expectedSignature = ServerSignature.of(Scram.storedKey(clientKey), transcript);
         return Scram.proof(clientKey, transcript);
@@ -74,6 +79,20 @@ public final class LoginExchange implements CredentialsSupplier {
     /** {@return false if the server's signature is wrong, or required and missing} */
     public boolean acceptsServer() {
         return !isForged && (isSigned || !login.isServerSignatureRequired());
+    }
+
+    /** Records that the server has accepted the login. */
+    public void onAccepted() {
+        if (secret != null) {
+            login.secrets().onAccepted(secret, serverKind);
+        }
+    }
+
+    /** Records that the server has refused the credentials. */
+    public void onRefused() {
+        if (secret != null) {
+            login.secrets().onRefused(secret);
+        }
     }
 
     /** Returns why the login was refused, or null if the server gave no reason. */

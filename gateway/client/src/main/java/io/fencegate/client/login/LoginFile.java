@@ -1,6 +1,8 @@
 package io.fencegate.client.login;
 
+import io.fencegate.core.access.Principal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -14,7 +16,8 @@ public final class LoginFile {
     private LoginFile() {}
 
     /**
-     * Reads a login.
+     * Reads a login. A client reads the file again each time it logs in, so the secret can be rotated while it runs. It
+     * keeps the last secret while the file is missing or invalid, or names another principal. A pipe is read only once.
      *
      * @param file a file with permissions that {@link SecretFile} accepts, such as 0600
      * @return the login
@@ -23,6 +26,25 @@ public final class LoginFile {
      *     includes the secret
      */
     public static Login read(final Path file) throws IOException {
+        final Login first = parse(file);
+        return Files.isRegularFile(file) ? first.reloadingFrom(() -> secretOf(first.principal(), file)) : first;
+    }
+
+    private static byte[] secretOf(final Principal principal, final Path file) throws IOException {
+        // Opening a pipe would block the client's thread.
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("it is missing, or not a regular file: file=" + file);
+        }
+        final Login found = parse(file);
+        // The client's ID, and so its leases, belong to the first principal.
+        if (!found.principal().equals(principal)) {
+            throw new IllegalArgumentException("a running client cannot change its principal: file=" + file + " name="
+                    + principal.name() + "; restart the client");
+        }
+        return found.secret();
+    }
+
+    private static Login parse(final Path file) throws IOException {
         final String line = SecretFile.read(file, "credentials", LENGTH_MAX)
                 .replaceAll("(?md)^[ \\t]*#.*", "")
                 .strip();

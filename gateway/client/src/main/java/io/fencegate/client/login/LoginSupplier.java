@@ -43,6 +43,9 @@ public final class LoginSupplier {
 
     /** Records a successful login. */
     public void onLetIn() {
+        if (exchange != null) {
+            exchange.onAccepted();
+        }
         refusal = null;
         consecutiveRefusals = 0;
         hasNewRefusal = false;
@@ -61,6 +64,9 @@ public final class LoginSupplier {
         } else {
             final LoginRefusal reported = exchange.refusal();
             refusal = reported == null ? LoginRefusal.WRONG_CREDENTIALS : reported;
+            if (refusal == LoginRefusal.WRONG_CREDENTIALS) {
+                exchange.onRefused();
+            }
         }
     }
 
@@ -71,14 +77,15 @@ public final class LoginSupplier {
 
     /**
      * Checks for a permanent refusal. That takes two refusals in a row, because a login that is too slow is also
-     * refused.
+     * refused. It takes longer if the secret may be in a rotation.
      *
      * @return true at most once for each refusal
      */
     public boolean takeHopeless() {
         final boolean isPermanent = hasNewRefusal
                 && consecutiveRefusals >= CONSECUTIVE_REFUSALS_MAX
-                && refusal != LoginRefusal.SESSION_LIMIT;
+                && refusal != LoginRefusal.SESSION_LIMIT
+                && !login.secrets().toleratesRefusal(serverKind, System.nanoTime());
         hasNewRefusal = false;
         return isPermanent;
     }

@@ -1,7 +1,7 @@
 package io.fencegate.client.relay;
 
-import io.fencegate.client.login.Login;
 import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.login.LoginRefusal;
 import java.io.ByteArrayOutputStream;
@@ -55,7 +55,7 @@ final class ProxyHandshake implements AutoCloseable {
         this.timeoutNs = timeoutNs;
     }
 
-    Greeting run(final InetSocketAddress address, final Login login) throws IOException {
+    Greeting run(final InetSocketAddress address, final Principal principal, final byte[] secret) throws IOException {
         socket.channel.configureBlocking(false);
         socket.channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         final long deadlineNs = System.nanoTime() + timeoutNs;
@@ -69,8 +69,8 @@ final class ProxyHandshake implements AutoCloseable {
         if (!pong.startsWith("-NOAUTH")) {
             require(pong, "+PONG");
         }
-        if (login.principal().isNamed()) {
-            require(call(2 * timeoutNs, ascii("AUTH"), ascii(login.principal().name()), login.secret()), "+OK");
+        if (principal.isNamed()) {
+            require(call(2 * timeoutNs, ascii("AUTH"), ascii(principal.name()), secret), "+OK");
         }
         final String started =
                 call(timeoutNs, ascii(RelayProtocol.COMMAND), ascii(Integer.toString(RelayProtocol.VERSION)));

@@ -34,6 +34,7 @@ final class ProxySearch {
 
     private int index;
     private SSLContext tls;
+    private byte[] secret;
     private ProxySocket socket;
     private ProxyHandshake.Greeting greeting;
     private LoginRefusal refusal;
@@ -80,6 +81,11 @@ final class ProxySearch {
         return greeting;
     }
 
+    /** Returns the secret that each proxy was sent. */
+    byte[] secret() {
+        return secret;
+    }
+
     /** Returns why a proxy has refused the login, or null. */
     LoginRefusal refusal() {
         return refusal;
@@ -109,6 +115,7 @@ final class ProxySearch {
     private void run() {
         try {
             tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
+            secret = login.secrets().next();
             final int count = addresses.proxies().size();
             for (int tried = 0; tried < count && !thread.isInterrupted() && !tryProxy(); tried++) {
                 index = (index + 1) % count;
@@ -143,7 +150,7 @@ final class ProxySearch {
             channel = SocketChannel.open();
             final ProxySocket opened = tls == null ? new ProxySocket(channel) : new TlsSocket(channel, tls, proxy);
             handshake = new ProxyHandshake(opened, timeoutNs);
-            return tryKeep(opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login));
+            return tryKeep(opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
         } catch (final ProxyHandshake.RefusedException refused) {
             refusal = refused.refusal == null ? refusal : refused.refusal;
             onProblem(refused.getMessage(), false);

@@ -6,6 +6,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.Backoff;
+import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class RelayLink implements AutoCloseable {
     private int failedSearches;
     private IOException problem;
     private ProxyHandshake.Greeting greeting;
+
+    /** The secret with which the proxy logs the connection in at the sequencer. */
+    private byte[] secret;
 
     /** The number of searches in a row in which all proxies had other partitions or members. */
     private volatile int mismatches;
@@ -157,6 +161,9 @@ public final class RelayLink implements AutoCloseable {
         }
         mismatches = ended.socket() == null && ended.areAllDifferent() && !hasConnection ? mismatches + 1 : 0;
         if (ended.socket() == null) {
+            if (ended.refusal() != null) {
+                login.secrets().onRefused(ended.secret());
+            }
             stepTimeoutNs = Math.min(2 * stepTimeoutNs, STEP_TIMEOUT_LONGEST_NS);
             backoff.onFailure(nowNs);
             if (!hasConnection) {
@@ -171,10 +178,20 @@ public final class RelayLink implements AutoCloseable {
             connection = new RelayConnection(ended.socket());
             connectedNs = nowNs;
             greeting = ended.greeting();
+            secret = ended.secret();
+            login.secrets().onAccepted(secret, LoginPlace.SEQUENCER);
             next = (ended.index() + 1) % addresses.proxies().size();
             stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
             failedSearch = null;
             problem = null;
+        }
+    }
+
+    /** Reconnects if there is another secret than the connection's, which the sequencer has refused. */
+    public void onSecretRefused() {
+        login.secrets().onRefused(secret);
+        if (login.secrets().next() != secret) {
+            disconnect("the client logs in with another secret");
         }
     }
 

@@ -8,6 +8,7 @@ import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.RelayStream;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.Backoff;
+import io.fencegate.core.login.LoginRefusal;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -60,6 +61,9 @@ final class RelayedSequencer implements SequencerChannel {
             lastError = new IllegalStateException(reason);
             if (stream.refusal() != null) {
                 logins.onRefused(stream.refusal());
+            }
+            if (stream.refusal() == LoginRefusal.WRONG_CREDENTIALS) {
+                link.onSecretRefused();
             }
             drop(nowNs);
         }

@@ -1,0 +1,2 @@
+/** Internal: follows a login file through the rotation of its secret. */
+package io.fencegate.client.secret;
