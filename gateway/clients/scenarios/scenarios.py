@@ -309,6 +309,35 @@ def tls_and_logins(run: Run) -> None:
 
 
 @scenario
+def rotated_login(run: Run) -> None:
+    relay, name, file = run.relay(), run.name, run.servers.directory / f"{run.kind}.login"
+    url = f"fencegate+tcp://127.0.0.1:{relay.port}?credentials={file}&timeout=45s"
+    relay.secrets = [b"first"]
+    file.write_text("alice:first")
+    client = run.client(url)
+    client.call("lock", name, ttl=3600)
+
+    def write_with_new_login() -> int:
+        relay.losses.append(b"FG.APPEND")
+        return client.start("write", name, payloads=["kept"])
+
+    file.unlink()
+    client.result(write_with_new_login())
+    for unusable in ("", "ali", "alice:", "alice:sec", "bob:second", "alice:second"):
+        file.write_text(unusable)
+        client.result(write_with_new_login())
+    equal(run.client("").error("connect", url=url), "LoginRefused")
+
+    relay.secrets, relay.refusals = [b"third"], 0
+    write = write_with_new_login()
+    until(lambda: relay.refusals >= 3)
+    file.write_text("alice:third")
+    equal(client.result(write), 7)
+    client.call("release", name)
+    equal(client.call("holder", name), None)
+
+
+@scenario
 def examples_of_the_manual(run: Run) -> None:
     if run.kind == "asyncio":
         return  # They are among Python's.

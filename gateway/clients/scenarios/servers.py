@@ -98,6 +98,8 @@ class Relay(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), socketserver.BaseRequestHandler)
         self.port: int = self.socket.getsockname()[1]
         self.losses: list[bytes] = []
+        self.secrets: list[bytes] = []  # If there are any, only these log in, each in place of the real one.
+        self.refusals = 0
         self.is_silent = False
         self.dropped_replies: list[bytes] = []
         self.flowing = threading.Event()  # Requests wait while it is clear.
@@ -110,6 +112,14 @@ class Relay(socketserver.ThreadingTCPServer):
         self.shutdown()
         self.server_close()
 
+    def _translate_login(self, request: bytes) -> bytes:
+        login = re.search(rb"(?<=\nalice\r\n)\$\d+\r\n(.*)\r\n", request)
+        if not (login and self.secrets):
+            return request
+        secret = SECRET.encode() if login[1] in self.secrets else b"wrong"
+        self.refusals += secret == b"wrong"
+        return request.replace(login[0], b"$%d\r\n%s\r\n" % (len(secret), secret))
+
     def finish_request(self, request: Any, client_address: Any) -> None:
         with suppress(OSError), socket.create_connection(("127.0.0.1", self._proxy_port)) as proxy:
             loss = None
@@ -117,7 +127,7 @@ class Relay(socketserver.ThreadingTCPServer):
                 if source is request:
                     loss = next((command for command in self.losses if command in data.upper()), None)
                     is_delayed = not self.flowing.is_set() and self.flowing.wait()
-                    proxy.sendall(data)
+                    proxy.sendall(self._translate_login(data))
                     if is_delayed:
                         self.delayed_replies.append(proxy.recv(65536))
                 elif loss:

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { Redis } from "ioredis";
-import { errorOf, type FencegateError, InDoubtError, UnreachableError } from "./errors.js";
+import { errorOf, type FencegateError, InDoubtError, LoginRefusedError, UnreachableError } from "./errors.js";
 import type { Host, Settings } from "./url.js";
 
 export type Words = [command: string, ...arguments: (string | number | Buffer)[]];
@@ -9,6 +9,7 @@ interface Connection {
   redis: Redis;
   moves: number;
   isReady: boolean;
+  secret?: string;
   cause?: Error;
 }
 
@@ -49,7 +50,7 @@ export class Pool {
     let isReusable = false;
     try {
       if (!connection.isReady) {
-        await unlessGivenUp(this.#connect(connection.redis));
+        await unlessGivenUp(this.#connect(connection));
         connection.isReady = true;
         signal?.throwIfAborted();
       }
@@ -58,8 +59,9 @@ export class Pool {
       return reply;
     } catch (failure) {
       signal?.throwIfAborted();
-      isReusable = connection.isReady && isErrorReply(failure);
-      throw this.#errorOf(connection, failure as Error);
+      const error = this.#errorOf(connection, failure as Error);
+      isReusable = connection.isReady && isErrorReply(failure) && !(error instanceof LoginRefusedError);
+      throw error;
     } finally {
       clearTimeout(timer);
       signal?.removeEventListener("abort", giveUp);
@@ -99,10 +101,13 @@ export class Pool {
     return connection;
   }
 
-  async #connect(redis: Redis): Promise<void> {
-    await redis.connect();
-    if (this.#settings.login) {
-      await redis.auth(...this.#settings.login);
+  async #connect(connection: Connection): Promise<void> {
+    await connection.redis.connect();
+    const login = this.#settings.login;
+    if (login) {
+      connection.secret = login.nextSecret();
+      await connection.redis.auth(login.name, connection.secret);
+      login.onAccepted(connection.secret);
     }
   }
 
@@ -123,7 +128,12 @@ export class Pool {
     const silence = connection.isReady
       ? new InDoubtError("IN_DOUBT", detail)
       : new UnreachableError("UNREACHABLE", detail);
-    const error = isErrorReply(failure) ? errorOf(failure.message) : silence;
+    let error = isErrorReply(failure) ? errorOf(failure.message) : silence;
+    const login = this.#settings.login;
+    if (error instanceof LoginRefusedError && login?.onRefused(connection.secret)) {
+      const refusal = `The login is no longer accepted: name=${login.name} cause=${error.message}`;
+      error = new UnreachableError("UNREACHABLE", refusal);
+    }
     const isOfProxy = ["IN_DOUBT", "UNREACHABLE", "RECOVERING", "TOO_MANY_CONNECTIONS"].includes(error.verdict);
     if (isOfProxy && connection.moves === this.#moves) {
       this.#moves++;

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
+import { Login } from "./login.js";
 
 export interface Host {
   host: string;
@@ -8,7 +9,7 @@ export interface Host {
 
 export interface Settings {
   hosts: Host[];
-  login: [name: string, secret: string] | undefined;
+  login: Login | undefined;
   tls: ConnectionOptions | undefined;
   ttlMs: number;
   timeoutMs: number;
@@ -45,9 +46,10 @@ export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.
   if (name !== undefined && credentials !== undefined) {
     throw new TypeError("The URL has both name:secret@ and credentials");
   }
+  const login = name === undefined ? undefined : new Login(decodeURIComponent(name), decodeURIComponent(secret));
   return {
     hosts: hosts.split(",").map(hostOf),
-    login: name === undefined ? loginOf(credentials) : [decodeURIComponent(name), decodeURIComponent(secret)],
+    login: credentials === undefined ? login : Login.read(credentials),
     tls: scheme === "tls" ? Object.fromEntries(files.map(([key, file]) => [key, readFileSync(file)])) : undefined,
     ttlMs: millisecondsOf("ttl", parameters.get("ttl") ?? "30s", 50),
     timeoutMs: millisecondsOf("timeout", parameters.get("timeout") ?? "10s", 100),
@@ -71,19 +73,4 @@ function millisecondsOf(key: string, text: string, least: number): number {
     throw new TypeError(`The URL parameter ${key} must be ${least}ms to 24h, with the unit ms, s, m or h`);
   }
   return milliseconds;
-}
-
-function loginOf(file: string | undefined): Settings["login"] {
-  if (file === undefined) {
-    return undefined;
-  }
-  const lines = readFileSync(file, "utf8")
-    .split("\n")
-    .map((line) => line.trim())
-    .filter((line) => line && !line.startsWith("#"));
-  const [, name, secret] = /^([^:\p{C}\uFFFD]*):([^\p{C}\uFFFD]*)$/u.exec(lines.join("\n")) ?? [];
-  if (name === undefined || secret === undefined) {
-    throw new TypeError(`A credentials file must be UTF-8, with one line of the form name:secret: file=${file}`);
-  }
-  return [name, secret];
 }

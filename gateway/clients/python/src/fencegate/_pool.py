@@ -65,24 +65,31 @@ class _Pool:
         host, port = settings.hosts[moves % len(settings.hosts)]
         options: dict[str, Any] = {"host": host, "port": port, "socket_keepalive": True}
         if settings.login:
-            options["username"], options["password"] = settings.login
+            options["username"], options["password"] = settings.login.name, settings.login.next_secret()
         if settings.tls_files is not None:
             ca, cert, key = map(settings.tls_files.get, ("ca", "cert", "key"))
             options.update(ssl_ca_certs=ca, ssl_certfile=cert, ssl_keyfile=key)
             options.update(ssl_cert_reqs="required", ssl_check_hostname=True)
         return options
 
-    def _error(self, moves: int, failure: BaseException, is_sent: bool) -> FencegateError:
+    def _on_connected(self, connection: Any) -> None:
+        if self._settings.login:
+            self._settings.login.on_accepted(connection.password)
+
+    def _error(self, moves: int, connection: Any, failure: BaseException, is_sent: bool) -> FencegateError:
         """Translates a failure, and moves to the next proxy if this one may be the cause."""
         error: FencegateError
         if isinstance(failure, redis.AuthenticationError):
-            return LoginRefused("NOAUTH", "The proxy requires a login. Add credentials=FILE to the URL.")
-        if isinstance(failure, redis.ResponseError):
+            error = LoginRefused("NOAUTH", "The proxy requires a login. Add credentials=FILE to the URL.")
+        elif isinstance(failure, redis.ResponseError):
             error = error_of(str(failure))
         else:
             host, port = self._settings.hosts[moves % len(self._settings.hosts)]
             message = f"No reply from the proxy: host={host} port={port} cause={str(failure) or 'timeout'}"
             error = InDoubt("IN_DOUBT", message) if is_sent else Unreachable("UNREACHABLE", message)
+        login = self._settings.login
+        if isinstance(error, LoginRefused) and login and login.on_refused(connection.password):
+            error = Unreachable("UNREACHABLE", f"The login is no longer accepted: name={login.name} cause={error}")
         if moves == self._moves and (isinstance(error, InDoubt | Unreachable) or "CONNECTIONS" in error.verdict):
             self._moves += 1
         return error
@@ -116,6 +123,7 @@ class Pool(_Pool):
             if connection is None or moves != self._moves:
                 moves, connection = self._moves, self._create(request.timeout)
                 connection.connect()
+                self._on_connected(connection)
             is_sent = True
             connection.send_command(*request.words)
             if not connection.can_read(request.timeout):
@@ -126,8 +134,9 @@ class Pool(_Pool):
         except redis.DataError as invalid:
             raise TypeError(str(invalid)) from None
         except _FAILURES as failure:
-            is_reusable = is_sent and isinstance(failure, redis.ResponseError)
-            raise self._error(moves, failure, is_sent) from None
+            error = self._error(moves, connection, failure, is_sent)
+            is_reusable = is_sent and isinstance(failure, redis.ResponseError) and not isinstance(error, LoginRefused)
+            raise error from None
         finally:
             if connection is not None and not (is_reusable and self._keep(moves, connection)):
                 connection.disconnect()
@@ -175,6 +184,7 @@ class AsyncPool(_Pool):
                     kind = redis.asyncio.Connection if self._settings.tls_files is None else kind
                     moves, connection = self._moves, kind(**self._options(self._moves), socket_timeout=None)
                     await connection.connect()
+                    self._on_connected(connection)
                 is_sent = True
                 await connection.send_command(*request.words)
                 reply = await connection.read_response()
@@ -183,8 +193,9 @@ class AsyncPool(_Pool):
         except redis.DataError as invalid:
             raise TypeError(str(invalid)) from None
         except _FAILURES as failure:
-            is_reusable = is_sent and isinstance(failure, redis.ResponseError)
-            raise self._error(moves, failure, is_sent) from None
+            error = self._error(moves, connection, failure, is_sent)
+            is_reusable = is_sent and isinstance(failure, redis.ResponseError) and not isinstance(error, LoginRefused)
+            raise error from None
         finally:
             if connection is not None and not (is_reusable and self._keep(moves, connection)):
                 await _disconnect(connection)

@@ -2,9 +2,11 @@
 
 import os
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import unquote
+
+from ._login import Login
 
 _SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?parameter=value&...], or fencegate+tcp://"
 _URL = re.compile(r"fencegate\+(tcp|tls)://(?:([^:@]*):([^?]*)@)?([^/?@]+)/?(?:\?(.*))?")
@@ -17,7 +19,7 @@ _UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
 @dataclass(frozen=True)
 class Settings:
     hosts: list[tuple[str, int]]
-    login: tuple[str, str] | None = field(repr=False)
+    login: Login | None
     tls_files: dict[str, str] | None
     ttl: float
     timeout: float
@@ -41,9 +43,10 @@ def parse(url: str | None) -> Settings:
         Path(file).open("rb").close()
     if name is not None and "credentials" in parameters:
         raise ValueError("The URL has both name:secret@ and credentials")
+    login = None if name is None else Login(unquote(name), unquote(secret))
     return Settings(
         hosts=[_host(host) for host in hosts.split(",")],
-        login=_login(parameters.get("credentials")) if name is None else (unquote(name), unquote(secret)),
+        login=Login.read(parameters["credentials"]) if "credentials" in parameters else login,
         tls_files=files if scheme == "tls" else None,
         ttl=_seconds("ttl", parameters.get("ttl", "30s"), 0.05),
         timeout=_seconds("timeout", parameters.get("timeout", "10s"), 0.1),
@@ -63,14 +66,3 @@ def _seconds(key: str, text: str, least: float) -> float:
     if not least <= seconds <= 86400:
         raise ValueError(f"The URL parameter {key} must be {least * 1000:.0f}ms to 24h, with the unit ms, s, m or h")
     return seconds
-
-
-def _login(file: str | None) -> tuple[str, str] | None:
-    if file is None:
-        return None
-    lines = [line.strip() for line in Path(file).read_text("utf-8-sig", "replace").split("\n")]
-    lines = [line for line in lines if line and not line.startswith("#")]
-    if len(lines) != 1 or ":" not in lines[0] or not lines[0].isprintable() or "\ufffd" in lines[0]:
-        raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file}")
-    name, _, secret = lines[0].partition(":")
-    return name, secret

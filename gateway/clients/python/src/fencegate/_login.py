@@ -1,0 +1,67 @@
+"""A login, which follows its file through the rotation of the secret."""
+
+from pathlib import Path
+from time import monotonic
+
+from ._exchange import log
+
+_GRACE = 60  # For so many seconds, refusals count as an outage.
+
+
+class Login:
+    """If the file is ahead of the servers, logins alternate between its secret and the one that worked before.
+
+    Threads share it without a lock, which a fork could leave held. A race costs one more attempt.
+    """
+
+    def __init__(self, name: str, secret: str, file: Path | None = None) -> None:
+        self.name = name
+        self._file = file
+        self._secret = secret
+        self._accepted: tuple[str, ...] = ()  # The last two, newest first.
+        self._refused: str | None = None
+        self._refused_since: float | None = None
+        self._has_warned = False
+
+    @classmethod
+    def read(cls, path: str) -> "Login":
+        file = Path(path).absolute()
+        return cls(*_parse(file), file if file.is_file() else None)  # A pipe can be read only once.
+
+    def next_secret(self) -> str:
+        """Reads the file, and returns the secret for a login that starts now. An unusable file changes nothing."""
+        if self._file:
+            self._reload(self._file)
+        return next((secret for secret in (self._secret, *self._accepted) if secret != self._refused), self._secret)
+
+    def on_accepted(self, secret: str) -> None:
+        self._accepted = (secret, *(other for other in self._accepted if other != secret))[:2]
+        self._refused_since = None
+
+    def on_refused(self, secret: str) -> bool:
+        """Returns whether that may be due to a rotation, so that the command should be repeated."""
+        self._refused = secret
+        self._refused_since = since = self._refused_since or monotonic()
+        return bool(self._file and self._accepted) and monotonic() - since < _GRACE
+
+    def _reload(self, file: Path) -> None:
+        try:
+            if not file.is_file():
+                raise ValueError(f"It is missing, or not a regular file: file={file}")
+            name, secret = _parse(file)
+            if name != self.name:
+                raise ValueError(f"A running client cannot change its principal: file={file} name={self.name}")
+            self._secret, self._has_warned = secret, False
+        except (OSError, ValueError) as unusable:
+            if not self._has_warned:
+                self._has_warned = True
+                log.warning("The login file is unusable, so its last secret is kept. %s", unusable)
+
+
+def _parse(file: Path) -> tuple[str, str]:
+    lines = [line.strip() for line in file.read_text("utf-8-sig", "replace").split("\n")]
+    lines = [line for line in lines if line and not line.startswith("#")]
+    if len(lines) != 1 or ":" not in lines[0] or not lines[0].isprintable() or "\ufffd" in lines[0]:
+        raise ValueError(f"A credentials file must be UTF-8, with one line of the form name:secret: file={file}")
+    name, _, secret = lines[0].partition(":")
+    return name, secret
