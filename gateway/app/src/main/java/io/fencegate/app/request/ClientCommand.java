@@ -308,7 +308,8 @@ public abstract class ClientCommand implements Callable<Integer> {
         if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
             terminal.printNotice(
                     "client.signature.required=true: if the credentials are right, the server did not sign the"
-                            + " login; it may be an older release, have no credentials file, or be an impostor");
+                            + " login; it may be an older release, have no credentials file, or be an impostor."
+ + " gateway=auto requires a signature unless the URL has signature=optional");
         }
     }
 

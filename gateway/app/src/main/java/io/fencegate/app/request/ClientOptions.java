@@ -88,6 +88,19 @@ public final class ClientOptions {
     /** Reads and validates the configuration. */
     public Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
+        return withSignatureDefault(readSources(terminal));
+    }
+
+    /** The default of {@link ConnectionString#isSignatureRequired()} also applies to a login from a flag or setting. */
+    private Configuration withSignatureDefault(final Configuration settings) {
+        final boolean hasLogin = url.login().isPresent() || settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
+        final boolean isChosen = url.hasSignatureParameter() || !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
+        return hasLogin && !isChosen && discoversGateways(settings)
+                ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "true"), "gateway=auto")
+                : settings;
+    }
+
+    private Configuration readSources(final Terminal terminal) {
         final List<Source> defaults = new ArrayList<>();
         final Map<String, String> flags = new LinkedHashMap<>();
         if (urlText == null) {
@@ -227,7 +240,7 @@ public final class ClientOptions {
         url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));
         url.timeout().ifPresent(time -> put(values, Settings.CLIENT_TIMEOUT, time.toMillis() + "ms"));
         url.label().ifPresent(label -> put(values, Settings.CLIENT_LABEL, label));
-        if (url.isSignatureRequired()) {
+        if (url.hasSignatureParameter() && url.isSignatureRequired()) {
             put(values, Settings.CLIENT_SIGNATURE_REQUIRED, "true");
         }
         return values;

@@ -19,8 +19,10 @@ import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 
 /** How the CLI combines a connection string with its other settings. */
 class ConnectionStringOptionTest {
@@ -100,6 +102,31 @@ class ConnectionStringOptionTest {
     void theUrlFlagOverridesTheSettingsOfACluster() {
         final Configuration configuration = read("fencegate://a", "--url=fencegate://b", "--set=cluster.members=x,y,z");
         assertEquals("0=b:13110", configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fencegate://a?gateway=auto&credentials=/app.login, true",
+        WITH_LOGIN + "?gateway=auto, true",
+        WITH_LOGIN + "?gateway=auto&signature=optional, false",
+        WITH_LOGIN + "?gateway=g, false",
+        WITH_LOGIN + "?gateway=g&signature=required, true",
+        "fencegate://a?gateway=auto, false"
+    })
+    void discoveryWithALoginRequiresASignature(final String url, final boolean isRequired) {
+        assertEquals(isRequired, ConnectionString.parse(url).isSignatureRequired());
+        assertEquals(isRequired, requiresSignature(url));
+    }
+
+    @Test
+    void theDefaultSignatureCoversOtherLoginsAndYieldsToTheSetting() {
+        assertTrue(requiresSignature("fencegate://a?gateway=auto", "--credentials=/app.login"));
+        assertTrue(requiresSignature("fencegate://a?gateway=auto", SECRET));
+        assertFalse(requiresSignature("", "--url=" + WITH_LOGIN + "?gateway=auto", "--set=client.signature.required=false"));
+    }
+
+    private static boolean requiresSignature(final String variable, final String... args) {
+        return read(variable, args).get(Settings.CLIENT_SIGNATURE_REQUIRED);
     }
 
     private static void assertReachesTheCluster(final Configuration configuration) {

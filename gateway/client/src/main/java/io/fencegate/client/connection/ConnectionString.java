@@ -230,9 +230,17 @@ public final class ConnectionString {
         return credentialsFile;
     }
 
-    /** {@return whether {@code signature=required} rejects servers that do not sign the login} */
+    /** {@return whether {@code signature} is given, so that its default does not apply} */
+    public boolean hasSignatureParameter() {
+        return signature.isPresent();
+    }
+
+    /**
+     * {@return whether {@code signature=required} rejects servers that do not sign the login} That is the default with
+     * a login and {@code gateway=auto}, because nothing else authenticates the discovered addresses.
+     */
     public boolean isSignatureRequired() {
-        return signature.equals(Optional.of("required"));
+        return signature.map("required"::equals).orElse(isGatewayDiscovered && (login != null || credentialsFile.isPresent()));
     }
 
     /** {@return whether this is {@value #LOCAL}, whose addresses come from a running {@code fencegate up}} */

@@ -13,6 +13,9 @@ import io.fencegate.core.login.LoginRefusal;
  * @param advice what to do, as a sentence; empty if there is nothing to do
  */
 record Explanation(String problem, String advice) {
+    private static final String LOGIN_ADVICE = "Check the name and secret. With signature=required, the default of"
+            + " gateway=auto, the server also needs a credentials file.";
+
     static final Explanation GATEWAY_UNAVAILABLE = new Explanation(
             "The call to the gateway timed out or was interrupted",
             "Check that the gateway is running and reachable, then retry.");
@@ -87,7 +90,7 @@ record Explanation(String problem, String advice) {
         return switch (verdict) {
             case LOGIN_REQUIRED -> new Explanation("The gateway requires a login", "Configure credentials.");
             case WRONG_CREDENTIALS ->
-                new Explanation("Authentication with the gateway failed", "Check the name and secret.");
+                new Explanation("Authentication with the gateway failed", LOGIN_ADVICE);
             case NOT_ALLOWED ->
                 new Explanation(
                         "The principal may not use this resource",
@@ -188,7 +191,7 @@ record Explanation(String problem, String advice) {
     static Explanation of(final LoginRefusal refusal) {
         return switch (refusal) {
             case WRONG_CREDENTIALS ->
-                new Explanation("Authentication with the sequencer failed", "Check the name and secret.");
+                new Explanation("Authentication with the sequencer failed", LOGIN_ADVICE);
             case LOGIN_REQUIRED -> new Explanation("The sequencer requires a login", "Configure credentials.");
             case SESSION_LIMIT ->
                 new Explanation(
