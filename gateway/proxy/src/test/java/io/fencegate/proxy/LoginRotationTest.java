@@ -68,7 +68,8 @@ class LoginRotationTest {
             balancer.breakAndForwardTo(proxy.port());
             held.write("the file is early".getBytes(UTF_8));
             assertThrows(
-                    LoginRefusedException.class, () -> FencegateConnection.connect(proxy.url() + "&credentials=" + file));
+                    LoginRefusedException.class,
+                    () -> FencegateConnection.connect(proxy.url() + "&credentials=" + file));
 
             Files.writeString(file, "alice:" + OLD);
             credentials = bookOf(NEW);
@@ -89,8 +90,10 @@ class LoginRotationTest {
         final AtomicInteger oldReadsLeft = new AtomicInteger(Integer.MAX_VALUE);
         final Login login = Login.of("alice", OLD)
                 .reloadingFrom(() -> (oldReadsLeft.getAndDecrement() > 0 ? OLD : NEW).getBytes(UTF_8));
-        try (FencegateClient client = FencegateClient.connect(servers.clientConfig().withLogin(login))) {
-            final Grant grant = client.acquire("orders", Duration.ofHours(1), Duration.ZERO).grant();
+        try (FencegateClient client =
+                FencegateClient.connect(servers.clientConfig().withLogin(login))) {
+            final Grant grant =
+                    client.acquire("orders", Duration.ofHours(1), Duration.ZERO).grant();
             final FencedWriter writer = client.open(grant);
 
             credentials = bookOf(NEW);

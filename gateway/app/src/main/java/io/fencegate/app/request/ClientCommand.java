@@ -309,7 +309,7 @@ public abstract class ClientCommand implements Callable<Integer> {
             terminal.printNotice(
                     "client.signature.required=true: if the credentials are right, the server did not sign the"
                             + " login; it may be an older release, have no credentials file, or be an impostor."
- + " gateway=auto requires a signature unless the URL has signature=optional");
+                            + " gateway=auto requires a signature unless the URL has signature=optional");
         }
     }
 

@@ -93,8 +93,10 @@ public final class ClientOptions {
 
     /** The default of {@link ConnectionString#isSignatureRequired()} also applies to a login from a flag or setting. */
     private Configuration withSignatureDefault(final Configuration settings) {
-        final boolean hasLogin = url.login().isPresent() || settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
-        final boolean isChosen = url.hasSignatureParameter() || !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
+        final boolean hasLogin = url.login().isPresent()
+                || settings.get(Settings.CLIENT_CREDENTIALS_FILE).isPresent();
+        final boolean isChosen =
+                url.hasSignatureParameter() || !ClusterSettings.isUnset(settings, Settings.CLIENT_SIGNATURE_REQUIRED);
         return hasLogin && !isChosen && discoversGateways(settings)
                 ? settings.with(Map.of(Settings.CLIENT_SIGNATURE_REQUIRED, "true"), "gateway=auto")
                 : settings;

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 
 /** How the CLI combines a connection string with its other settings. */
 class ConnectionStringOptionTest {
@@ -122,7 +122,8 @@ class ConnectionStringOptionTest {
     void theDefaultSignatureCoversOtherLoginsAndYieldsToTheSetting() {
         assertTrue(requiresSignature("fencegate://a?gateway=auto", "--credentials=/app.login"));
         assertTrue(requiresSignature("fencegate://a?gateway=auto", SECRET));
-        assertFalse(requiresSignature("", "--url=" + WITH_LOGIN + "?gateway=auto", "--set=client.signature.required=false"));
+        assertFalse(requiresSignature(
+                "", "--url=" + WITH_LOGIN + "?gateway=auto", "--set=client.signature.required=false"));
     }
 
     private static boolean requiresSignature(final String variable, final String... args) {

@@ -66,7 +66,9 @@ public final class ClientSettings {
         }
         try {
             final Optional<String> secret = ClusterSecret.read(file.get());
-            final Login login = secret.isPresent() ? operatorOf(secret.get(), file.get()).reloadingFrom(() -> operatorSecretIn(file.get())) : LoginFile.read(file.get());
+            final Login login = secret.isPresent()
+                    ? operatorOf(secret.get(), file.get()).reloadingFrom(() -> operatorSecretIn(file.get()))
+                    : LoginFile.read(file.get());
             return configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED) ? login.requiringServerSignature() : login;
         } catch (final IllegalArgumentException noLogin) {
             throw new CommandException(ExitCode.USAGE, noLogin.getMessage());

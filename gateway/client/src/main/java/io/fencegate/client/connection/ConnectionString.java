@@ -240,7 +240,9 @@ public final class ConnectionString {
      * a login and {@code gateway=auto}, because nothing else authenticates the discovered addresses.
      */
     public boolean isSignatureRequired() {
-        return signature.map("required"::equals).orElse(isGatewayDiscovered && (login != null || credentialsFile.isPresent()));
+        return signature
+                .map("required"::equals)
+                .orElse(isGatewayDiscovered && (login != null || credentialsFile.isPresent()));
     }
 
     /** {@return whether this is {@value #LOCAL}, whose addresses come from a running {@code fencegate up}} */

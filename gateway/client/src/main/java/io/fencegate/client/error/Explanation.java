@@ -89,8 +89,7 @@ record Explanation(String problem, String advice) {
     private static Explanation ofLogin(final Verdict verdict) {
         return switch (verdict) {
             case LOGIN_REQUIRED -> new Explanation("The gateway requires a login", "Configure credentials.");
-            case WRONG_CREDENTIALS ->
-                new Explanation("Authentication with the gateway failed", LOGIN_ADVICE);
+            case WRONG_CREDENTIALS -> new Explanation("Authentication with the gateway failed", LOGIN_ADVICE);
             case NOT_ALLOWED ->
                 new Explanation(
                         "The principal may not use this resource",
@@ -190,8 +189,7 @@ record Explanation(String problem, String advice) {
 
     static Explanation of(final LoginRefusal refusal) {
         return switch (refusal) {
-            case WRONG_CREDENTIALS ->
-                new Explanation("Authentication with the sequencer failed", LOGIN_ADVICE);
+            case WRONG_CREDENTIALS -> new Explanation("Authentication with the sequencer failed", LOGIN_ADVICE);
             case LOGIN_REQUIRED -> new Explanation("The sequencer requires a login", "Configure credentials.");
             case SESSION_LIMIT ->
                 new Explanation(

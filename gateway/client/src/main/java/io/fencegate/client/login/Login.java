@@ -138,7 +138,8 @@ public final class Login {
      * is being derived on another thread.
      */
     byte[] clientKey(final byte[] secret, final LoginChallenge challenge) {
-        final KeyInput cacheKey = new KeyInput(secret, HexFormat.of().formatHex(challenge.salt()), challenge.iterations());
+        final KeyInput cacheKey =
+                new KeyInput(secret, HexFormat.of().formatHex(challenge.salt()), challenge.iterations());
         if (derivations == null) {
             return keys.computeIfAbsent(cacheKey, any -> derive(secret, challenge));
         }

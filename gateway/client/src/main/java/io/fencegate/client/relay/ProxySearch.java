@@ -150,7 +150,8 @@ final class ProxySearch {
             channel = SocketChannel.open();
             final ProxySocket opened = tls == null ? new ProxySocket(channel) : new TlsSocket(channel, tls, proxy);
             handshake = new ProxyHandshake(opened, timeoutNs);
-            return tryKeep(opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
+            return tryKeep(
+                    opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
         } catch (final ProxyHandshake.RefusedException refused) {
             refusal = refused.refusal == null ? refusal : refused.refusal;
             onProblem(refused.getMessage(), false);

@@ -497,7 +497,8 @@ public final class RecordReplay implements AutoCloseable {
                 // after a gateway restart, which may have truncated the journal.
                 isLastTrimmed = true;
                 abandon("refused=replay verdict=" + verdict);
-            } else if (verdict == Verdict.RECOVERING && finder != null || context.gateway().toleratesRefusal(verdict)) {
+            } else if (verdict == Verdict.RECOVERING && finder != null
+                    || context.gateway().toleratesRefusal(verdict)) {
                 session.markLost("refused=replay verdict=" + verdict);
             } else if (isTransient && (last.position() > 0 || connectionsServed > 0)) {
                 abandon("refused=replay verdict=" + verdict);

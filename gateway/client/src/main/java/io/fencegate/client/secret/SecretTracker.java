@@ -71,7 +71,9 @@ public final class SecretTracker {
             if (!hasWarned) {
                 hasWarned = true;
                 System.getLogger("io.fencegate.client")
-                        .log(System.Logger.Level.WARNING, "The login file is unusable, so its last secret is kept: " + unusable);
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "The login file is unusable, so its last secret is kept: " + unusable);
             }
         }
     }

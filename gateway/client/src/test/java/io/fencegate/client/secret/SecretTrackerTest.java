@@ -31,7 +31,10 @@ class SecretTrackerTest {
     @BeforeEach
     void logInAtTheGateway(@TempDir final Path directory) throws IOException {
         file = Files.writeString(Files.createTempFile(directory, "alice", ".login"), "alice:" + OLD);
-        secrets = LoginFile.read(file).requiringServerSignature().derivingKeysOn(Runnable::run).secrets();
+        secrets = LoginFile.read(file)
+                .requiringServerSignature()
+                .derivingKeysOn(Runnable::run)
+                .secrets();
         secrets.onAccepted(secrets.next(), GATEWAY);
     }
 
