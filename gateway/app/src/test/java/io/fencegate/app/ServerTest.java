@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,7 @@ class ServerTest {
         final String reply = listAtProxy();
         assertTrue(reply.startsWith("-LOGIN_REQUIRED"), reply);
         assertFalse(Files.readString(dataOf(0).resolve("endpoints.properties")).contains("credentials"));
+        assertKeyIsAddedOnlyOnceTheHostsHaveIt();
 
         stop();
         IntStream.range(0, HOSTS).forEach(host -> IoUtil.delete(dataOf(host).toFile(), false));
@@ -125,6 +127,23 @@ class ServerTest {
                         .out()
                         .lines()
                         .toList());
+    }
+
+    private void assertKeyIsAddedOnlyOnceTheHostsHaveIt() throws IOException {
+        final Path copy = Files.copy(Path.of(secret), directory.resolve("copy"));
+        final String key = InProcess.run("keygen", "--append", copy.toString())
+                .out()
+                .strip()
+                .replaceAll(".* fingerprint=", "");
+        final String add = "sequencer keys add " + key + " --timeout 60s";
+
+        final InProcess refused = run(add + " --set seal.key.file=" + copy);
+        assertEquals(1, refused.exitCode(), refused::toString);
+        assertTrue(
+                refused.err().contains("not in the key file of sequencer node 0 at 127.0.0.1:" + port), refused.err());
+
+        Files.move(copy, Path.of(secret), StandardCopyOption.ATOMIC_MOVE);
+        Await.slowlyUntil(() -> run(add).exitCode() == 0, () -> "the key is added");
     }
 
     private String url() {

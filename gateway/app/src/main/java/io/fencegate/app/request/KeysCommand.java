@@ -1,11 +1,15 @@
 package io.fencegate.app.request;
 
+import io.fencegate.assembly.config.ClusterSecret;
+import io.fencegate.assembly.config.Configuration;
+import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Formats;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
@@ -13,8 +17,11 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fencegate sequencer keys}: lists, adds or retires the live seal keys. */
@@ -22,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "keys",
         description = {
             "List, add or retire the live seal keys.",
-            "Keys are listed newest first. add activates a key from the key file;"
+            "Keys are listed newest first. add activates a key that is in every node's key file;"
                     + " retire deactivates a key. A change is authenticated with the newest live key,"
                     + " which must be in this host's key file."
         },
@@ -51,7 +58,13 @@ public final class KeysCommand extends ClientCommand {
             description = "Key fingerprint, as printed by keygen.")
     private String key;
 
+    @Option(
+            names = "--force",
+            description = "Add the key even if a node's key file cannot be checked. A node that lacks the key exits.")
+    private boolean isForced;
+
     private long fingerprint;
+    private Configuration configuration;
 
     public KeysCommand(final Terminal terminal) {
         super(terminal, Target.SEQUENCER);
@@ -66,6 +79,12 @@ public final class KeysCommand extends ClientCommand {
             throw new CommandException(ExitCode.USAGE, "missing key fingerprint; see: fencegate sequencer keys --help");
         }
         fingerprint = Formats.parseFingerprint(key);
+    }
+
+    @Override
+    protected int run(final Configuration settings, final Path directory) {
+        configuration = settings;
+        return super.run(settings, directory);
     }
 
     @Override
@@ -94,11 +113,23 @@ public final class KeysCommand extends ClientCommand {
         final List<SealKey> own = keyFile().all();
         final SealKey newest = find(own, live.fingerprints().get(0));
         if (action == Action.ADD) {
-            // The key must be in the key file, because a node stops if it lacks a live key.
             find(own, fingerprint);
+            if (!live.fingerprints().contains(fingerprint)) {
+                requireKeyOnServers();
+            }
         }
         final long mac = Sealer.of(newest).change(action, fingerprint, live.revision());
         return new KeyChange(action, fingerprint, live.revision(), mac);
+    }
+
+    private void requireKeyOnServers() {
+        final boolean isInSecretFile =
+                configuration.get(Settings.SEAL_KEY_FILE).equals(configuration.get(Settings.CLUSTER_SECRET_FILE));
+        final String secret = isInSecretFile ? ClusterSecret.fingerprint(configuration) : "";
+        // The check asks up to three groups of servers in turn.
+        final Duration timeout = Duration.ofNanos(timeoutNs() / 3);
+        new KeyCheck(Formats.fingerprint(fingerprint), secret, server -> StatusQuery.start(server, timeout))
+                .require(configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS), isForced);
     }
 
     private static SealKey find(final List<SealKey> keys, final long wanted) {

@@ -4,8 +4,12 @@ import io.fencegate.app.cli.Version;
 import io.fencegate.assembly.config.ClusterSecret;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.directory.DataDirectory;
 import io.fencegate.assembly.directory.ServerEndpoints;
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.Formats;
 import io.fencegate.assembly.output.ServerLog;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
@@ -56,6 +60,7 @@ public final class StatusPorts implements AutoCloseable {
 
     private final Configuration configuration;
     private final ProcessMetrics metrics;
+    private final Optional<SealKeyFile> configuredKeys;
     private final List<StatusPort> ports = new ArrayList<>();
     private volatile String sequencer;
     private volatile String gateway = "";
@@ -70,6 +75,7 @@ public final class StatusPorts implements AutoCloseable {
     public StatusPorts(final Configuration configuration, final ProcessMetrics metrics, final List<String> addresses) {
         this.configuration = configuration;
         this.metrics = metrics;
+        configuredKeys = SealKeyFile.configured(configuration);
         sequencer = String.join(",", configuration.get(Settings.SEQUENCER_MEMBERS));
         unlessUnusable(() -> gateway = configuredGateways(configuration));
         for (final String address : addresses) {
@@ -146,7 +152,7 @@ public final class StatusPorts implements AutoCloseable {
 
     private synchronized byte[] report() {
         if (report == null || System.nanoTime() - reportedNs > REUSE_NS) {
-            final Map<String, String> process = Map.of(
+            final Map<String, String> process = new HashMap<>(Map.of(
                     "version",
                     Version.number(),
                     "commit",
@@ -158,11 +164,28 @@ public final class StatusPorts implements AutoCloseable {
                     "sequencer",
                     sequencer,
                     "gateway",
-                    gateway);
+                    gateway));
+            keyFile().ifPresent(file -> process.put("keys", fingerprintsIn(file)));
             report = new StatusReport(process, servers()).format().getBytes(StandardCharsets.US_ASCII);
             reportedNs = System.nanoTime();
         }
         return report;
+    }
+
+    private Optional<SealKeyFile> keyFile() {
+        final SealKeyFile own = new SealKeyFile(DataDirectory.sealKey(metrics.directory()));
+        return configuredKeys.or(() -> Optional.of(own).filter(SealKeyFile::exists));
+    }
+
+    /** A server could not load a new key from an unusable file either. */
+    private static String fingerprintsIn(final SealKeyFile file) {
+        try {
+            return file.all().stream()
+                    .map(key -> Formats.fingerprint(key.fingerprint()))
+                    .collect(Collectors.joining(","));
+        } catch (final CommandException unusable) {
+            return "";
+        }
     }
 
     /** A host starts its proxy last, and is not ready without it. */

@@ -1,0 +1,90 @@
+package io.fencegate.app.request;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusReport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which status reports let a key be added. The command knows only the first of three nodes. */
+class KeyCheckTest {
+    private final Map<String, StatusReport> hosts = new HashMap<>();
+    private String endpoints = "0=a:1";
+
+    @BeforeEach
+    void giveEveryNodeTheKey() {
+        List.of("a", "b", "c").forEach(host -> report(host, "keys", "old,new"));
+    }
+
+    @Test
+    void aSilentGatewayIsNoObstacle() {
+        assertDoesNotThrow(() -> check(false));
+    }
+
+    @Test
+    void serversThatLackTheKeyAreNamedEvenWithForce() {
+        report("c", "keys", "old");
+        report("g", "keys", "");
+
+        assertRefused(
+                true, "KEY_MISSING: the key is not in the key file of sequencer node 2 at c:1, the gateway at g:2:");
+    }
+
+    @Test
+    void aNodeThatIsDownNeedsForce() {
+        hosts.remove("b");
+
+        assertRefused(false, "sequencer node 1 at b:1 (its status port: no response)");
+        assertDoesNotThrow(() -> check(true));
+    }
+
+    @Test
+    void anEarlierReleaseNeedsTheSameSecretFile() {
+        report("b", "secret", "another");
+        assertRefused(false, "KEY_UNCHECKED: cannot check the key file of sequencer node 1");
+
+        report("b", "secret", "ours");
+        assertDoesNotThrow(() -> check(false));
+    }
+
+    @Test
+    void aProxyNeedsForce() {
+        endpoints = "";
+
+        assertRefused(false, "--url fencegate://HOSTS");
+        assertDoesNotThrow(() -> check(true));
+    }
+
+    private void report(final String host, final String field, final String value) {
+        hosts.put(
+                host,
+                new StatusReport(Map.of("sequencer", "a:1,b:1,c:1", "gateway", "g:2/3", field, value), List.of()));
+    }
+
+    private void assertRefused(final boolean isForced, final String text) {
+        final CommandException refused = assertThrows(CommandException.class, () -> check(isForced));
+        assertEquals(ExitCode.REFUSED, refused.exitCode());
+        assertTrue(refused.getMessage().contains(text), refused.getMessage());
+    }
+
+    private void check(final boolean isForced) {
+        new KeyCheck("new", "ours", this::query).require(endpoints, isForced);
+    }
+
+    private CompletableFuture<StatusReport> query(final HostPort address) {
+        return hosts.containsKey(address.host())
+                ? CompletableFuture.completedFuture(hosts.get(address.host()))
+                : CompletableFuture.failedFuture(new TimeoutException());
+    }
+}
