@@ -36,16 +36,21 @@ final class Hosts {
     /** What clients are given. */
     static final String URL = "fencegate://" + MEMBERS + "?gateway=auto";
 
+    private final boolean delaysSyncs;
     private final Installation installation;
     private final PackagedDeployment deployment;
     private final List<Member> servers;
 
-    /** Creates the hosts with empty disks, and a certificate. */
-    Hosts(final Installation installation) {
+    /** Creates the hosts with empty disks, and a certificate. Their syncs obey {@link SyncDelay} if that is asked for. */
+    Hosts(final Installation installation, final boolean delaysSyncs) {
+        this.delaysSyncs = delaysSyncs;
         this.installation = installation;
         new Network(COUNT);
         deployment = new PackagedDeployment(installation, MountNamespace.ROOT, false);
-        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME);
+        SelfSigned.create(MountNamespace.ROOT, "DNS:" + PROXY_NAME + ",IP:" + MEMBERS.replace(",", ",IP:"));
+        if (delaysSyncs) {
+            SyncDelay.build();
+        }
         servers = IntStream.range(0, COUNT).mapToObj(this::server).toList();
     }
 
@@ -63,6 +68,18 @@ final class Hosts {
                 .filter(Member::isReady)
                 .map(server -> new InetSocketAddress(Network.address(server.id()), PROXY_PORT))
                 .toList();
+    }
+
+    /** Returns the URL of all proxies, beginning with that of one host. */
+    static String proxyUrl(final int first, final Path login) {
+        return IntStream.range(first, first + COUNT)
+                .mapToObj(host -> Network.address(host % COUNT))
+                .collect(Collectors.joining(",", "fencegate+tls://", "?credentials=" + login + "&ca=" + CERTIFICATE));
+    }
+
+    /** Runs {@code fencegate credentials} on the secret file, which the hosts share. */
+    void changeCredentials(final Object... args) {
+        deployment.run("credentials", SECRET, List.of(args));
     }
 
     void createSecret() {
@@ -85,9 +102,19 @@ final class Hosts {
                 .exitCode();
     }
 
-    void allowApp() {
+    void allow(final String principal) {
         deployment.run(
-                "sequencer", "access", "allow", "app", "", "acquire", "watch", "--url", URL, "--credentials", SECRET);
+                "sequencer",
+                "access",
+                "allow",
+                principal,
+                "",
+                "acquire",
+                "watch",
+                "--url",
+                URL,
+                "--credentials",
+                SECRET);
     }
 
     /** Starts a client that acquires a lease as soon as there is a sequencer. */
@@ -113,7 +140,7 @@ final class Hosts {
 
     private List<String> on(final int host, final String... args) {
         final List<String> command = new ArrayList<>(Network.enter(host));
-        command.addAll(installation.command(List.of(), List.of(args)));
+        command.addAll(installation.command(delaysSyncs ? SyncDelay.environment(host) : List.of(), List.of(args)));
         return command;
     }
 

@@ -1,5 +1,7 @@
 package io.fencegate.verification.hosts;
 
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.MountNamespace;
@@ -9,6 +11,7 @@ import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import picocli.CommandLine.Command;
@@ -21,13 +24,15 @@ import picocli.CommandLine.Option;
         description = {
             "Set up three hosts as the manual says, and lose one.",
             "Each host is a network namespace. Under load, the host of both leaders dies with its disk, every host is"
-                    + " restarted, and the quorum is lost. Checks fencegate status at each step, the history and all"
-                    + " journals. Needs root, openssl, nftables and iproute2."
+                    + " restarted, and the quorum is lost. Then each host's disk is slow, hangs and is full, and a secret"
+                    + " is rotated, while a Java and a Python client must keep their locks. Checks fencegate status at"
+                    + " each step, the history and all journals. Needs root, openssl, nftables, iproute2, cc, and"
+                    + " Python with redis-py."
         },
         footer = {
             "",
             "Example:",
-            "  $ fencegate chaos server --deaths 11",
+            "  $ fencegate chaos server --only death --deaths 11",
             "",
             "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
         })
@@ -38,6 +43,21 @@ public final class HostsCommand extends IsolatedCommand {
             defaultValue = "1",
             description = "How often the host of both leaders dies; default: ${DEFAULT-VALUE}.")
     private int deaths;
+
+    @Option(
+            names = "--only",
+            paramLabel = "STEP",
+            split = ",",
+            description =
+                    "Take only these steps: death, restarts, no-quorum, slow-disk, hung-disk, full-disk, rotation.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--python",
+            paramLabel = "PROGRAM",
+            defaultValue = "python3",
+            description = "A Python that has redis-py; default: ${DEFAULT-VALUE}.")
+    private String python;
 
     @Option(names = "--keep", paramLabel = "DIR", description = "Save the logs and disks in this new directory.")
     private Path keep;
@@ -56,17 +76,43 @@ public final class HostsCommand extends IsolatedCommand {
     @Override
     public Integer call() {
         requirePositive("the number of deaths", "--deaths", deaths);
-        return isolate(Network::obstacle, keep, () -> run(seedOption.draw()));
+        final List<Step> steps = steps();
+        return isolate(() -> obstacle(steps), keep, () -> run(steps, seedOption.draw()));
     }
 
-    private boolean run(final long seed) {
+    /** Returns why this machine cannot take some steps, or null if it can. */
+    private String obstacle(final List<Step> steps) {
+        String obstacle = Network.obstacle();
+        if (obstacle == null && steps.stream().anyMatch(Step::delaysSyncs)) {
+            obstacle = SyncDelay.obstacle();
+        }
+        if (obstacle == null && steps.stream().anyMatch(Step::hasHolders)) {
+            obstacle = Holders.obstacle(python);
+        }
+        return obstacle;
+    }
+
+    private List<Step> steps() {
+        final List<Step> all = List.of(Step.values());
+        for (final String name : only) {
+            if (all.stream().noneMatch(step -> step.toString().equals(name))) {
+                throw new CommandException(ExitCode.USAGE, "no such step: --only " + name + "; choose from " + all);
+            }
+        }
+        return all.stream()
+                .filter(step -> only.isEmpty() || only.contains(step.toString()))
+                .toList();
+    }
+
+    private boolean run(final List<Step> steps, final long seed) {
         final Installation installation = new Installation(
                 MountNamespace.ROOT.resolve("product"),
                 Installation.checkout(),
                 isShortRun ? Installation.Kind.QUICK_LINKED : Installation.Kind.AS_SHIPPED);
         final ResultLine summary = new ResultLine().with("seed", seed).with("jvm", isShortRun ? "quick" : "shipped");
+        final Hosts hosts = new Hosts(installation, steps.stream().anyMatch(Step::delaysSyncs));
         final List<String> violations =
-                new HostsRun(new Hosts(installation), terminal(), summary).run(deaths, new Random(seed));
+                new HostsRun(hosts, python, terminal(), summary).run(steps, deaths, new Random(seed));
         Evidence.saveFiles(MountNamespace.ROOT, keep);
         print(summary.with("violations", violations.size()));
         return report(violations);

@@ -1,5 +1,8 @@
 package io.fencegate.verification.hosts;
 
+import static io.fencegate.verification.hosts.Status.GATEWAY;
+import static io.fencegate.verification.hosts.Status.SEQUENCER;
+
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.ExitCode;
@@ -33,18 +36,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Takes empty hosts to a serving cluster and through faults under load, and checks the result. Not thread-safe. */
 final class HostsRun {
-    private static final String SEQUENCER = "sequencer";
-    private static final String GATEWAY = "gateway";
-    private static final long STATUS_INTERVAL_MS = 250;
-
     /** Several times as long as a cluster takes to form, once all its hosts run. */
     private static final long EMPTY_WAIT_MS = 3_000;
 
     /** Long enough for the others to elect a leader. */
     private static final long PAUSE_MS = 2_000;
+
+    /** Long enough for every host to read a changed secret file. */
+    private static final long RELOAD_MS = 3_000;
 
     private final List<Long> writesResumeMs = new ArrayList<>();
     private final List<Long> leasesResumeMs = new ArrayList<>();
@@ -52,30 +55,37 @@ final class HostsRun {
     private final List<Member> servers;
     private final Supervisor supervisor;
     private final ClusterWorkload workload;
+    private final StatusWatch watch;
+    private final Holders holders;
+    private final DiskSteps disks;
     private final Terminal terminal;
     private final ResultLine summary;
+    private ProxyTunnel tunnel;
     private String step = "";
 
-    HostsRun(final Hosts hosts, final Terminal terminal, final ResultLine summary) {
+    HostsRun(final Hosts hosts, final String python, final Terminal terminal, final ResultLine summary) {
         this.hosts = hosts;
         this.terminal = terminal;
         this.summary = summary;
         servers = hosts.servers();
         supervisor = hosts.deployment().supervisor();
         workload = new ClusterWorkload(supervisor);
+        watch = new StatusWatch(hosts);
+        holders = new Holders(hosts, workload, python);
+        disks = new DiskSteps(hosts, workload, holders, terminal);
     }
 
     /** Runs until all steps are done or one fails, and returns the violations. */
-    List<String> run(final int deaths, final Random random) {
+    List<String> run(final List<Step> steps, final int deaths, final Random random) {
         try {
             take("set-up", this::setUp);
             take("clients", () -> startClients(random));
-            for (int death = 0; death < deaths; death++) {
-                final boolean losesDisk = death == 0;
-                take("death", () -> killHostOfBothLeaders(losesDisk, random));
+            for (final Step next : steps) {
+                if (next.hasHolders() && !holders.areStarted()) {
+                    take("holders", this::startHolders);
+                }
+                take(next.toString(), actionOf(next, deaths, random));
             }
-            take("restarts", () -> servers.forEach(this::restart));
-            take("no quorum", this::loseQuorum);
             step = "shutdown";
             workload.finish();
             return check();
@@ -88,12 +98,24 @@ final class HostsRun {
         }
     }
 
+    private Runnable actionOf(final Step next, final int deaths, final Random random) {
+        return switch (next) {
+            case DEATH -> () -> IntStream.range(0, deaths).forEach(death -> killHostOfBothLeaders(death == 0, random));
+            case RESTARTS -> () -> servers.forEach(this::restart);
+            case NO_QUORUM -> this::loseQuorum;
+            case SLOW_DISK -> () -> disks.slowEach(random);
+            case HUNG_DISK -> disks::hangEach;
+            case FULL_DISK -> disks::fillEach;
+            case ROTATION -> this::rotateSecret;
+        };
+    }
+
     private void take(final String name, final Runnable action) {
         step = name;
         final long fromNs = System.nanoTime();
         workload.clients().recorder().fault(name);
         action.run();
-        awaitHealthy();
+        watch.awaitHealthy();
         terminal.printNotice(name + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
 
@@ -102,7 +124,7 @@ final class HostsRun {
         hosts.createSecret();
         servers.stream().sorted(Comparator.comparing(Member::id).reversed()).forEach(Member::start);
         final List<String> waiting = Collections.nCopies(servers.size(), "WAITING");
-        awaitStatus("empty hosts", status -> status.of(SEQUENCER, "state").equals(waiting));
+        watch.await("empty hosts", status -> status.of(SEQUENCER, "state").equals(waiting));
         final Invocation early = hosts.startEarlyClient();
         supervisor.sleep(EMPTY_WAIT_MS);
         expect(
@@ -112,7 +134,7 @@ final class HostsRun {
         require(hosts.createCluster() == 0, "the cluster was not created");
         hosts.deployment().finish(early).requireSuccess();
         supervisor.start(servers);
-        hosts.allowApp();
+        hosts.allow("app");
         require(hosts.createCluster() == ExitCode.REFUSED.code(), "the cluster was created twice");
     }
 
@@ -120,8 +142,7 @@ final class HostsRun {
         final SupervisedServer driver =
                 hosts.deployment().server("driver", "driver", "--dir", MountNamespace.ROOT.resolve("driver"));
         supervisor.start(List.of(driver));
-        final String[] login =
-                Shell.output("cat", Hosts.LOGIN.toString()).strip().split(":");
+        final String[] login = loginIn(Hosts.LOGIN);
         final String nodes =
                 ConnectionString.parse(Hosts.URL).sequencerEndpoints().orElseThrow();
         final ClientConfig config = ClientConfig.of(driver.awaitEndpoint(Settings.CLIENT_AERON_DIRECTORY))
@@ -130,13 +151,43 @@ final class HostsRun {
                 .withCredentials(login[0], login[1]);
         final byte[] certificate =
                 Shell.output("cat", Hosts.CERTIFICATE.toString()).getBytes(StandardCharsets.US_ASCII);
-        final ProxyTunnel tunnel = new ProxyTunnel(certificate, Hosts.PROXY_NAME, login[0], login[1]);
+        tunnel = new ProxyTunnel(certificate, Hosts.PROXY_NAME, login[0], login[1]);
         supervisor.whileWaiting(() -> tunnel.route(hosts.proxies()));
         workload.clients().start(config);
         workload.awaitService();
         require(tunnel.ask(false, "FG.LIST").startsWith("-NOAUTH"), "the proxy served a client without a login");
         workload.startLogClients(config, tunnel.port(), random);
         workload.awaitProgress();
+    }
+
+    private void startHolders() {
+        hosts.changeCredentials("add", Holders.PRINCIPAL, "--client", Holders.LOGIN);
+        hosts.allow(Holders.PRINCIPAL);
+        supervisor.sleep(RELOAD_MS);
+        holders.start();
+    }
+
+    /** The steps of docs/operate/security.md. The restarts then end every session that the old secret has opened. */
+    private void rotateSecret() {
+        final Path next = MountNamespace.ROOT.resolve("new.login");
+        final String[] old = loginIn(Holders.LOGIN);
+        hosts.changeCredentials("rotate", Holders.PRINCIPAL, "--client", next);
+        supervisor.sleep(RELOAD_MS);
+        require(tunnel.ask(false, "AUTH", old[0], old[1]).startsWith("+OK"), "the old secret was refused too early");
+        Shell.run("mv", next.toString(), Holders.LOGIN.toString());
+        hosts.changeCredentials("retire", Holders.PRINCIPAL);
+        supervisor.await(
+                "the old secret to be refused",
+                () -> tunnel.ask(false, "AUTH", old[0], old[1]).startsWith("-WRONG_CREDENTIALS"));
+        for (final Member host : servers) {
+            restart(host);
+            holders.awaitWrites();
+        }
+    }
+
+    /** Returns the name and the secret. */
+    private static String[] loginIn(final Path file) {
+        return Shell.output("cat", file.toString()).split(":");
     }
 
     private void killHostOfBothLeaders(final boolean losesDisk, final Random random) {
@@ -160,12 +211,12 @@ final class HostsRun {
 
     /** Pauses the host of one leader or the other, until the same host has both. */
     private Member gatherLeaders(final Random random) {
-        Status status = awaitHealthy();
+        Status status = watch.awaitHealthy();
         while (status.leaderOf(SEQUENCER) != status.leaderOf(GATEWAY)) {
             final Member host = servers.get(status.leaderOf(random.nextBoolean() ? SEQUENCER : GATEWAY));
             SupervisedServer.whilePaused(List.of(host), () -> supervisor.sleep(PAUSE_MS));
             workload.awaitService();
-            status = awaitHealthy();
+            status = watch.awaitHealthy();
         }
         return servers.get(status.leaderOf(GATEWAY));
     }
@@ -175,7 +226,7 @@ final class HostsRun {
         workload.awaitService();
         awaitWithout(host);
         host.start();
-        awaitHealthy();
+        watch.awaitHealthy();
     }
 
     private void loseQuorum() {
@@ -192,29 +243,11 @@ final class HostsRun {
 
     /** The status must never claim more than is true, and must come to show the service of the other two. */
     private void awaitWithout(final Member host) {
-        awaitStatus("service without " + host, status -> {
+        watch.await("service without " + host, status -> {
             require(!status.canLoseHost() && status.exitCode() != 0, "a host is down, but the status is " + status);
             return status.exitCode() == ExitCode.REFUSED.code()
                     && status.of(SEQUENCER, "state").get(host.id()).equals("UNREACHABLE");
         });
-    }
-
-    private Status awaitHealthy() {
-        supervisor.await("all hosts to be ready", () -> servers.stream().allMatch(Member::isReady));
-        return awaitStatus("a healthy cluster", status -> status.exitCode() == 0 && status.canLoseHost());
-    }
-
-    private Status awaitStatus(final String what, final Predicate<Status> isExpected) {
-        final Status[] last = {null};
-        supervisor.awaitEach("the status to show " + what, () -> {
-            last[0] = Status.now();
-            if (isExpected.test(last[0])) {
-                return List.of();
-            }
-            supervisor.sleep(STATUS_INTERVAL_MS);
-            return List.of("change from " + last[0]);
-        });
-        return last[0];
     }
 
     private static void expect(final String what, final Predicate<Status> isExpected) {
@@ -231,7 +264,7 @@ final class HostsRun {
     /** The gateway's leader stops after its followers, so that no election adds to some of the journals only. */
     private List<String> check() {
         supervisor.sleep(1_000);
-        final int leader = awaitStatus(
+        final int leader = watch.await(
                         "no lag",
                         status -> status.exitCode() == 0
                                 && Set.copyOf(status.of(GATEWAY, "lag")).equals(Set.of("0")))
@@ -239,14 +272,25 @@ final class HostsRun {
         servers.stream()
                 .sorted(Comparator.comparing(server -> server.id() == leader))
                 .forEach(Member::stop);
+        if (!writesResumeMs.isEmpty()) {
+            summarizeDeaths();
+        }
+        final SortedMap<String, Path> journals = new TreeMap<>();
+        servers.forEach(server -> journals.put(server.toString(), server.journal()));
+        final Path journal = journals.get(journals.firstKey());
+        final List<String> violations = new ArrayList<>(workload.check(workload.history(journal), journals, summary));
+        if (holders.areStarted()) {
+            violations.addAll(holders.check(journal, summary));
+        }
+        return violations;
+    }
+
+    private void summarizeDeaths() {
         Collections.sort(writesResumeMs);
         Collections.sort(leasesResumeMs);
         summary.with("deaths", writesResumeMs.size())
                 .with("writesResumeP50Ms", writesResumeMs.get((writesResumeMs.size() - 1) / 2))
                 .with("writesResumeMaxMs", writesResumeMs.get(writesResumeMs.size() - 1))
                 .with("leasesResumeP50Ms", leasesResumeMs.get((leasesResumeMs.size() - 1) / 2));
-        final SortedMap<String, Path> journals = new TreeMap<>();
-        servers.forEach(server -> journals.put(server.toString(), server.journal()));
-        return workload.check(workload.history(journals.get(journals.firstKey())), journals, summary);
     }
 }

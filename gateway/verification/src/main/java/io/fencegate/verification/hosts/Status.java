@@ -17,6 +17,9 @@ import java.util.Map;
  * @param lines its output
  */
 record Status(int exitCode, List<String> lines) {
+    static final String SEQUENCER = "sequencer";
+    static final String GATEWAY = "gateway";
+
     /** Runs the command in this process. */
     static Status now() {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.host.Network;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code chaos server}: with JVMs that are tuned for start-up, or as shipped with {@code -Pfull}. */
 @Tag("system")
@@ -22,10 +26,43 @@ class HostsIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void aClusterFromTheManualLosesAHostAndNoWrite() {
-        final String obstacle = Network.obstacle();
-        assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
+        run("--only=death,restarts,no-quorum");
+    }
 
-        final ChaosRun run = ChaosRun.of("chaos", "server", "--seed=1", "--short-run=" + !TestForm.IS_FULL);
+    @Test
+    @Tag("full")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void holdersKeepTheirLocksThroughFaultyDisksAndARotation(@TempDir final Path environment) {
+        assumeNo(SyncDelay.obstacle());
+
+        final Map<String, Integer> summary =
+                run("--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + python(environment));
+
+        assertTrue(summary.get("javaWrites") > 100 && summary.get("pythonWrites") > 100, summary::toString);
+    }
+
+    /** The system property {@code python} may name an interpreter that has redis-py; otherwise this installs one. */
+    private static String python(final Path environment) {
+        final String given = System.getProperty("python", "python3");
+        if (Holders.obstacle(given) == null) {
+            return given;
+        }
+        final String python = environment.resolve("bin/python").toString();
+        Shell.run(given, "-m", "venv", environment.toString());
+        Shell.run(python, "-m", "pip", "install", "--quiet", "redis==7.4.*");
+        return python;
+    }
+
+    private static void assumeNo(final String obstacle) {
+        assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
+    }
+
+    private static Map<String, Integer> run(final String... options) {
+        assumeNo(Network.obstacle());
+        final Stream<String> command = Stream.of("chaos", "server", "--seed=1", "--short-run=" + !TestForm.IS_FULL);
+
+        final ChaosRun run =
+                ChaosRun.of(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
 
         assertEquals(0, run.exitCode(), run::toString);
         final Map<String, Integer> summary = run.summary();
@@ -33,5 +70,6 @@ class HostsIT {
         assertEquals(0, summary.get("lost"));
         assertEquals(3, summary.get("journals"));
         assertEquals(1, summary.get("distinctDigests"));
+        return summary;
     }
 }

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +54,7 @@ public final class ClusterWorkload {
     private final Map<Long, Long> statesByToken = new ConcurrentHashMap<>();
     private final Map<Case, Long> marked = new EnumMap<>(Case.class);
     private final Map<String, JournalHash> destroyed = new LinkedHashMap<>();
+    private final Map<String, Long> tokensLeftOut = new HashMap<>();
     private final Trims ledgerTrims = new Trims();
     private final Clients clients = new Clients();
     private final RemoteHistory history = new RemoteHistory(clients.recorder());
@@ -84,6 +86,11 @@ public final class ClusterWorkload {
             clients.start(name, config, client -> new LedgerHolder(name, client, this, own).run(clients::isRunning));
         }
         clients.start("names", config, client -> new ShortLivedNames(client, coverage).run(clients::isRunning));
+    }
+
+    /** Leaves a resource out of the checks, because the caller checks the writes of its only holder. */
+    public void leaveOut(final String resource, final long token) {
+        tokensLeftOut.put(resource, token);
     }
 
     /** Waits until a lease, a write and a read that are all requested from now on succeed, and returns how long each took. */
@@ -139,7 +146,7 @@ public final class ClusterWorkload {
 
     /** Returns the calls of all clients, which have finished, together with a journal's records. */
     public History history(final Path journal) {
-        return history.merge(clients.events(), HistoryRecorder.recordsOf(journal, name -> true));
+        return history.merge(clients.events(), HistoryRecorder.recordsOf(journal, this::isChecked));
     }
 
     /**
@@ -152,18 +159,24 @@ public final class ClusterWorkload {
         final Path journal = journals.get(journals.firstKey());
         final FinalCheck check = new FinalCheck(summary);
         // A remote acquire whose reply was lost may raise a fence that no client knows of, so S6 leaves it out.
-        check.history(calls, clients.history(journal, name -> !name.equals(SHARED)));
-        check.journals(journals, trackers, LOGS);
+        check.history(calls, clients.history(journal, name -> isChecked(name) && !name.equals(SHARED)));
+        final Set<String> untracked = new HashSet<>(LOGS);
+        untracked.addAll(tokensLeftOut.keySet());
+        check.journals(journals, trackers, untracked);
         check.destroyedJournals(destroyed, journal);
         return Stream.concat(check.violations().stream(), compare(journal, summary).stream())
                 .toList();
     }
 
+    private boolean isChecked(final String resource) {
+        return !tokensLeftOut.containsKey(resource);
+    }
+
     /** Compares a journal with what the holders saw, adds the counts to a summary, and returns the violations. */
     private List<String> compare(final Path journal, final ResultLine summary) {
-        final LogComparison comparison = new LogComparison(
-                history.sent(),
-                trackers.stream().map(tracker -> tracker.grant().token()).collect(Collectors.toSet()));
+        final Set<Long> trackedTokens = new HashSet<>(tokensLeftOut.values());
+        trackers.forEach(tracker -> trackedTokens.add(tracker.grant().token()));
+        final LogComparison comparison = new LogComparison(history.sent(), trackedTokens);
         comparison.read(journal);
         comparison.checkTrims(SHARED, sharedTrims);
         comparison.checkTrims(LedgerHolder.RESOURCE, ledgerTrims);
