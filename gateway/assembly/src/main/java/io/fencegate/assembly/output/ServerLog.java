@@ -31,6 +31,9 @@ public final class ServerLog implements AutoCloseable {
     private final PrintStream err;
     private final LogFormat format;
 
+    /** Guarded by the stream. */
+    private boolean hasEnded;
+
     private ServerLog(final PrintStream err, final LogFormat format) {
         this.err = err;
         this.format = format;
@@ -55,10 +58,11 @@ public final class ServerLog implements AutoCloseable {
     private static void write(
             final PrintStream err, final Level level, final String message, final Supplier<JsonObject> fields) {
         final ServerLog log = current;
-        err.println(
-                log != null && log.err == err
-                        ? log.line(level, message, fields)
-                        : PREFIX + NameText.printable(message));
+        if (log != null && log.err == err) {
+            log.print(log.line(level, message, fields));
+        } else {
+            err.println(PREFIX + NameText.printable(message));
+        }
         err.flush();
     }
 
@@ -73,6 +77,19 @@ public final class ServerLog implements AutoCloseable {
         write(log == null ? System.err : log.err, level, message, fields);
     }
 
+    /** Writes why the process halts. The open log drops later lines, which report only consequences. */
+    public static void writeLast(final String reason) {
+        final ServerLog log = current;
+        if (log == null) {
+            write(Level.ERROR, reason);
+            return;
+        }
+        synchronized (log.err) {
+            write(log.err, Level.ERROR, reason);
+            log.hasEnded = true;
+        }
+    }
+
     /** Logs without blocking, with the time of the call. Does nothing if no log is open. */
     public static void writeLater(final Level level, final String message) {
         writeLater(level, message, fieldsOf(message));
@@ -83,7 +100,7 @@ public final class ServerLog implements AutoCloseable {
         final ServerLog log = current;
         if (log != null) {
             final String line = log.line(level, message, fields);
-            AsyncOutput.submit(() -> log.err.println(line));
+            AsyncOutput.submit(() -> log.print(line));
         }
     }
 
@@ -97,6 +114,14 @@ public final class ServerLog implements AutoCloseable {
         AsyncOutput.flush();
         if (current == this) {
             current = null;
+        }
+    }
+
+    private void print(final String line) {
+        synchronized (err) {
+            if (!hasEnded) {
+                err.println(line);
+            }
         }
     }
 

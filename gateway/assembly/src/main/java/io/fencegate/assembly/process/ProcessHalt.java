@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.event.Level;
 
 /**
  * Halts this process after a fatal error. No other thread or shutdown hook can then write to a journal whose state is
@@ -101,7 +100,7 @@ public final class ProcessHalt {
         try {
             OwnDrivers.find().forEach(OwnDrivers::logErrors);
         } finally {
-            ServerLog.write(Level.ERROR, reason);
+            ServerLog.writeLast(reason);
         }
     }
 }
