@@ -9,12 +9,11 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.AeronException;
 import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.aeron.ClusterErrors;
 import io.fencegate.cluster.aeron.TruncationDetector;
-import io.fencegate.cluster.aeron.election.BallotTimeouts;
 import io.fencegate.cluster.aeron.election.JoinWatchdog;
-import io.fencegate.cluster.aeron.election.NewTermTimeouts;
 import io.fencegate.cluster.aeron.idle.NodeIdleStrategies;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
@@ -22,6 +21,7 @@ import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
+import io.fencegate.cluster.latency.NodeLatency;
 import io.fencegate.cluster.maintenance.MaintainedNode;
 import io.fencegate.cluster.maintenance.MaintenanceAgent;
 import io.fencegate.cluster.maintenance.NodeControl;
@@ -29,6 +29,7 @@ import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.membership.LogPositions;
 import io.fencegate.cluster.membership.Membership;
+import io.fencegate.cluster.quorum.HandOver;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.transport.net.PortPlaceholder;
@@ -42,8 +43,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
@@ -70,6 +69,7 @@ public final class ClusterNode implements AutoCloseable {
     private final NodeListener listener;
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final NodeErrors errors;
+    private final NodeLatency latency;
     private final JoinWatchdog joinWatchdog = new JoinWatchdog();
 
     private volatile long clusterId;
@@ -93,6 +93,7 @@ public final class ClusterNode implements AutoCloseable {
         this.progress = hosted.progress();
         this.listener = listener;
         this.errors = new NodeErrors(listener::describe, this::onError, this::onFailedSync);
+        this.latency = new NodeLatency(config, errors);
     }
 
     /**
@@ -209,6 +210,11 @@ public final class ClusterNode implements AutoCloseable {
         return maintenance.log();
     }
 
+    /** {@return what this node's confirmations need to hand over the leadership when its disk is slow} */
+    public HandOver newHandOver() {
+        return new HandOver(config.members().size(), latency::syncNs, this::onError);
+    }
+
     /** {@return the number of errors in the node's components since launch, excluding warnings} */
     public long errors() {
         return errors.count();
@@ -230,7 +236,7 @@ public final class ClusterNode implements AutoCloseable {
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(
                 container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitEndOfStream : null);
-        CloseHelper.closeAll(archive, driver, () -> recordProgress(Optional.empty()), directories);
+        CloseHelper.closeAll(archive, latency, driver, () -> recordProgress(Optional.empty()), directories);
     }
 
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
@@ -241,6 +247,7 @@ public final class ClusterNode implements AutoCloseable {
                 idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver"), this::onError));
         hosted.configure(driverContext);
         driver = MediaDriver.launch(driverContext);
+        latency.start(contexts.maintenance(), directories.run().toPath());
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         hosted.onDriverLaunched(this);
         idleStrategies.adaptTo(hosted::serviceSignal, hosted::runsDriver);
@@ -300,10 +307,9 @@ public final class ClusterNode implements AutoCloseable {
                 message -> onTruncated(Reason.RESTART_REQUIRED, message),
                 message -> onTruncated(Reason.DIRECTORY_OUTDATED, message)));
         hosted.configure(context);
-        final NewTermTimeouts newTerms = new NewTermTimeouts(context);
-        watchElections(context, newTerms);
-        consensusModule = ConsensusModule.launch(context);
-        newTerms.attach(consensusModule);
+        final ConsensusWatch watch = new ConsensusWatch(context, latency, joinWatchdog);
+        consensusModule = watch.launch();
+        watch.attach(consensusModule);
         final ClusteredServiceContainer.Context serviceContext = idleStrategies.service(contexts.container(
                 new FailStopService(
                         hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
@@ -321,23 +327,6 @@ public final class ClusterNode implements AutoCloseable {
      */
     private static void extendImageLinger(final Aeron.Context service) {
         service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
-    }
-
-    /**
-     * Hooks into the time that Aeron reports at the end of each duty cycle, keeping any consumer set by the service.
-     */
-    private void watchElections(final ConsensusModule.Context context, final NewTermTimeouts newTerms) {
-        final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
-        context.clusterTimeConsumerSupplier(concluded -> {
-            final BallotTimeouts ballots = new BallotTimeouts(concluded);
-            final LongConsumer watch = nowMs -> {
-                final long electionState = concluded.electionStateCounter().get();
-                joinWatchdog.onDutyCycle(electionState);
-                ballots.onDutyCycle(electionState);
-                newTerms.onDutyCycle(electionState, nowMs);
-            };
-            return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
-        });
     }
 
     private void recordProgress(final Optional<LongSupplier> clockMs) {
@@ -401,7 +390,14 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     private void onStopped(final int memberId, final Reason reason, final String message, final Throwable cause) {
-        if (isStopped.compareAndSet(false, true)) {
+        if (!isStopped.compareAndSet(false, true)) {
+            return;
+        }
+        // Aeron's components time out while they wait for a disk. A new run has what it needs once the disk is back.
+        if ((reason == Reason.COMPONENT_LOST || cause instanceof AeronException) && latency.hasDiskStalled()) {
+            final String stall = "member " + memberId + " must be restarted because its disk has stalled: " + message;
+            listener.onStopped(memberId, Reason.RESTART_REQUIRED, stall, cause);
+        } else {
             listener.onStopped(memberId, reason, message, cause);
         }
     }

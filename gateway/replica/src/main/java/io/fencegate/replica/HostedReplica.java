@@ -142,6 +142,7 @@ final class HostedReplica implements HostedService, NodeSupervisor.Run {
                                 staleLeaders,
                                 memberContext.disk()::isLow,
                                 memberContext.quorum(),
+                                node.newHandOver(),
                                 doorbell::wake)
                         .withSpareLength(memberContext.disk()::spareLength)
                         .withLimits(memberContext.limits().agreement()));

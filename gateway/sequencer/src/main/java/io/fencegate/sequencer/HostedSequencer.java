@@ -130,8 +130,8 @@ final class HostedSequencer implements HostedService, NodeSupervisor.Run, Confir
         if (confirms()) {
             final List<String> endpoints =
                     MemberAddress.consensusEndpoints(MemberEndpoints.addresses(config.members()));
-            context.clusterTimeConsumerSupplier(consensus ->
-                    new Confirmations(consensus, endpoints, staleLeaders, () -> false, quorum, serviceSignal::wake));
+            context.clusterTimeConsumerSupplier(consensus -> new Confirmations(
+                    consensus, endpoints, staleLeaders, () -> false, quorum, node.newHandOver(), serviceSignal::wake));
         }
         if (isLoginRequired()) {
             ConsensusSessions.install(context, this::guard);

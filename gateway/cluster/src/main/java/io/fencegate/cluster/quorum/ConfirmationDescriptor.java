@@ -9,18 +9,19 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The layout of a confirmation, little-endian. The field at 32 is a leader's fingerprint, or the bytes of a follower's
  * disk reserve that snapshots may use. The limits of the fence table are a follower's own, or those that a leader has
- * found for all members; a sequencer has 0. Earlier releases omit these fields. Later versions may append fields.
+ * found for all members; a sequencer has 0. Only a follower that confirms reports its sync time. Earlier releases omit
+ * these fields. Later versions may append fields.
  *
  * <pre>
- *   0        4          6       8         16         24            32            40          48          56
- *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+
- *  | format | memberId | flags | logTerm | voteTerm | logPosition | (see above) | resources | nameBytes |
- *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+
+ *   0        4          6       8         16         24            32            40          48          56       64
+ *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+--------+
+ *  | format | memberId | flags | logTerm | voteTerm | logPosition | (see above) | resources | nameBytes | syncNs |
+ *  +--------+----------+-------+---------+----------+-------------+-------------+-----------+-----------+--------+
  * </pre>
  */
 final class ConfirmationDescriptor {
     static final int LENGTH = 32;
-    static final int FULL_LENGTH = 56;
+    static final int FULL_LENGTH = 64;
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
@@ -46,6 +47,7 @@ final class ConfirmationDescriptor {
     private static final int SPARE_LENGTH_OFFSET = 32;
     private static final int RESOURCES_OFFSET = 40;
     private static final int NAME_BYTES_OFFSET = 48;
+    private static final int SYNC_OFFSET = 56;
 
     private ConfirmationDescriptor() {}
 
@@ -95,6 +97,15 @@ final class ConfirmationDescriptor {
     /** Returns 0 if the message has no limits. */
     static long nameBytes(final DirectBuffer buffer, final int offset, final int length) {
         return optional(buffer, offset, length, NAME_BYTES_OFFSET);
+    }
+
+    static void syncNs(final MutableDirectBuffer buffer, final long syncNs) {
+        buffer.putLong(SYNC_OFFSET, syncNs, LITTLE_ENDIAN);
+    }
+
+    /** Returns 0 if the message has none. */
+    static long syncNs(final DirectBuffer buffer, final int offset, final int length) {
+        return optional(buffer, offset, length, SYNC_OFFSET);
     }
 
     private static long optional(final DirectBuffer buffer, final int offset, final int length, final int field) {

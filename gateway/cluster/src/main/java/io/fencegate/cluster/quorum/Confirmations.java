@@ -50,6 +50,7 @@ public final class Confirmations implements LongConsumer {
     private final StaleLeaderFilter staleLeaders;
     private final BooleanSupplier isLowOnSpace;
     private final QuorumState state;
+    private final HandOver handOver;
     private final Runnable onChange;
     private final QuorumTracker tracker;
     private final PeerStream[] peers;
@@ -72,6 +73,7 @@ public final class Confirmations implements LongConsumer {
     private long sentPosition;
     private long sentFingerprint;
     private long heartbeatMs;
+    private long cycleMs;
 
     /**
      * Creates the exchange; its streams are added in the first duty cycle.
@@ -81,6 +83,7 @@ public final class Confirmations implements LongConsumer {
      * @param staleLeaders the filter in this member's media driver
      * @param isLowOnSpace whether this member's disk is nearly full
      * @param state receives the results
+     * @param handOver decides when this member stops leading because of its disk
      * @param onChange called after {@code state} has changed
      */
     public Confirmations(
@@ -89,12 +92,14 @@ public final class Confirmations implements LongConsumer {
             final StaleLeaderFilter staleLeaders,
             final BooleanSupplier isLowOnSpace,
             final QuorumState state,
+            final HandOver handOver,
             final Runnable onChange) {
         this.consensus = consensus;
         this.endpoints = List.copyOf(endpoints);
         this.staleLeaders = staleLeaders;
         this.isLowOnSpace = isLowOnSpace;
         this.state = state;
+        this.handOver = handOver;
         this.onChange = onChange;
         memberId = consensus.clusterMemberId();
         tracker = new QuorumTracker(memberId, endpoints.size());
@@ -120,6 +125,7 @@ public final class Confirmations implements LongConsumer {
 
     @Override
     public void accept(final long nowMs) {
+        cycleMs = nowMs;
         if (subscription == null) {
             addStreams();
         }
@@ -130,6 +136,7 @@ public final class Confirmations implements LongConsumer {
         final boolean isHeartbeatDue = nowMs >= heartbeatMs || tracker.term() != leadingTerm;
         if (tracker.term() != leadingTerm) {
             tracker.onTerm(leadingTerm);
+            handOver.onTerm();
             if (limits != null) {
                 limits.onTerm();
             }
@@ -208,10 +215,13 @@ public final class Confirmations implements LongConsumer {
         sentFingerprint = fingerprint;
         if (tracker.isOutdated()) {
             stepDown.request(term, tracker.voteTermHighest(), nowMs);
+        } else if (handOver.isDue(nowMs)) {
+            stepDown.handOver(term, nowMs);
         }
         final int flags = LEADER_FLAG | (fingerprint != 0 && tracker.confirmedPosition() > 0 ? CONFIRMED_FLAG : 0);
         ConfirmationDescriptor.encode(message, memberId, flags, term, term, recorded);
         ConfirmationDescriptor.fingerprint(message, fingerprint);
+        ConfirmationDescriptor.syncNs(message, 0);
         if (limits != null) {
             ConfirmationDescriptor.limits(message, limits.agreed());
         }
@@ -235,6 +245,7 @@ public final class Confirmations implements LongConsumer {
                     | (cannotCompare(term) ? CANNOT_COMPARE_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             ConfirmationDescriptor.spareLength(message, spareLength.getAsLong());
+            ConfirmationDescriptor.syncNs(message, recorded > 0 ? handOver.syncNs() : 0);
             if (limits != null) {
                 ConfirmationDescriptor.limits(message, limits.own());
             }
@@ -305,6 +316,9 @@ public final class Confirmations implements LongConsumer {
                     ConfirmationDescriptor.logPosition(buffer, offset),
                     ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
             tracker.onSpareLength(sender, logTerm, ConfirmationDescriptor.spareLength(buffer, offset, length));
+            if (logTerm == tracker.term()) {
+                handOver.onFollower(sender, ConfirmationDescriptor.syncNs(buffer, offset, length), cycleMs);
+            }
             tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
             if (ConfirmationDescriptor.hasFlag(buffer, offset, DIFFERS_FLAG)) {
                 tracker.onDiffers(sender, logTerm);

@@ -62,6 +62,7 @@ record ReplicatedDeployment(
             case SPLIT_MEMBERS -> cluster.links().split(amount);
             case SNAPSHOT_MEMBERS -> cluster.snapshotAndPurge();
             case STALL_LOG -> leader.stallLog(amount);
+            case SLOW_DISK -> (isVariant ? List.of(leader) : cluster.members()).forEach(slow -> slow.slowDisk(amount));
             case LOSE_LOG_SESSION -> leader.loseLogSession();
             case FILL_DISK -> fillDisks(isVariant ? List.of(member) : cluster.members(), amount);
             case UPGRADE_MEMBERS -> {

@@ -10,14 +10,25 @@ import io.aeron.cluster.ElectionState;
  * log, so its voters give up just before it announces itself. With five members those three voters are a majority. They
  * nominate one of themselves, ignore the winner meanwhile, and depose it; the next ballot can end the same way.
  *
+ * <p>A candidate and then its voters sync the vote within that timeout. It therefore grows by three of this member's
+ * syncs if those are slow, and doubles when ballots keep failing, which covers a slow voter.
+ *
  * <p>It relies on {@code Election.candidateBallot} and {@code Election.followerBallot}. No upstream issue is known.
  *
  * <p>Runs on the consensus thread, which reads the timeout from its context in each duty cycle.
  */
 public final class BallotTimeouts {
+    private static final int SYNCS_PER_BALLOT = 3;
+
+    /** A split vote is no sign of a slow disk. */
+    private static final int BALLOTS_BEFORE_DOUBLING = 2;
+
+    private static final int DOUBLINGS_MAX = 4;
+
     private final ConsensusModule.Context consensus;
     private final long candidateTimeoutNs;
-    private boolean isVoter;
+    private boolean wasCandidate;
+    private int ballots;
 
     /** Takes the candidate's timeout from the context, which it changes from now on. */
     public BallotTimeouts(final ConsensusModule.Context consensus) {
@@ -25,11 +36,17 @@ public final class BallotTimeouts {
         candidateTimeoutNs = consensus.electionTimeoutNs();
     }
 
-    /** Called at the end of each duty cycle. */
-    public void onDutyCycle(final long electionState) {
-        if (isVoter != (electionState == ElectionState.FOLLOWER_BALLOT.code())) {
-            isVoter = !isVoter;
-            consensus.electionTimeoutNs(isVoter ? 2 * candidateTimeoutNs : candidateTimeoutNs);
+    /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */
+    public void onDutyCycle(final long electionState, final long slowSyncNs) {
+        final boolean isCandidate = electionState == ElectionState.CANDIDATE_BALLOT.code();
+        if (electionState == ElectionState.CLOSED.code()) {
+            ballots = 0;
+        } else if (isCandidate && !wasCandidate) {
+            ballots = Math.min(ballots + 1, BALLOTS_BEFORE_DOUBLING + DOUBLINGS_MAX);
         }
+        wasCandidate = isCandidate;
+        final int doublings = isCandidate ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
+        final long timeoutNs = (candidateTimeoutNs << doublings) + SYNCS_PER_BALLOT * slowSyncNs;
+        consensus.electionTimeoutNs(electionState == ElectionState.FOLLOWER_BALLOT.code() ? 2 * timeoutNs : timeoutNs);
     }
 }

@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
  * meanwhile. With enough sessions that takes longer than the timeout. Every leader is then deposed, and since a session
  * expires only under a leader, the cluster never recovers.
  *
+ * <p>A member also waits for its disk at the start of a term and during a snapshot. While this member's syncs are slow,
+ * the others' may be too, so the timeout is extended by four of them.
+ *
  * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}, and sets the private field
  * {@code leaderHeartbeatTimeoutNs} of {@code ConsensusModuleAgent}. No upstream issue is known.
  *
@@ -23,18 +26,22 @@ public final class NewTermTimeouts {
     /** A session takes a few milliseconds on an idle host. */
     private static final long EXTENSION_PER_SESSION_MS = 50;
 
+    private static final int SYNCS_PER_TIMEOUT = 4;
+
     private final ConsensusModule.Context consensus;
+    private final long configuredNs;
     private volatile Agent agent;
     private boolean wasElecting;
-    private boolean isExtended;
+    private long sessionsExtensionNs;
+    private long appliedNs;
     private long termStartPosition;
     private long extendedUntilMs;
 
-    /** Aeron's private state, and the configured timeout. */
-    private record Agent(Object instance, Field timeout, long timeoutNs, Collection<?> sessions) {
-        void extendTimeout(final long extensionMs) {
+    /** Aeron's private state. */
+    private record Agent(Object instance, Field timeout, Collection<?> sessions) {
+        void setTimeout(final long timeoutNs) {
             try {
-                timeout.setLong(instance, timeoutNs + TimeUnit.MILLISECONDS.toNanos(extensionMs));
+                timeout.setLong(instance, timeoutNs);
             } catch (final IllegalAccessException impossible) {
                 throw new IllegalStateException("cannot set a field that was made accessible", impossible);
             }
@@ -44,6 +51,7 @@ public final class NewTermTimeouts {
     /** Takes the context with which the consensus module will be launched. */
     public NewTermTimeouts(final ConsensusModule.Context consensus) {
         this.consensus = consensus;
+        configuredNs = consensus.leaderHeartbeatTimeoutNs();
     }
 
     /**
@@ -54,26 +62,29 @@ public final class NewTermTimeouts {
     public void attach(final ConsensusModule module) {
         try {
             final Object instance = read(module, "conductor");
-            agent = new Agent(
-                    instance,
-                    field(instance, "leaderHeartbeatTimeoutNs"),
-                    consensus.leaderHeartbeatTimeoutNs(),
-                    (Collection<?>) read(read(instance, "sessionManager"), "sessions"));
+            agent = new Agent(instance, field(instance, "leaderHeartbeatTimeoutNs"), (Collection<?>)
+                    read(read(instance, "sessionManager"), "sessions"));
         } catch (final ReflectiveOperationException changed) {
             throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
         }
     }
 
-    /** Called at the end of each duty cycle. */
-    public void onDutyCycle(final long electionState, final long nowMs) {
+    /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */
+    public void onDutyCycle(final long electionState, final long slowSyncNs, final long nowMs) {
         final boolean isElecting = electionState != ElectionState.CLOSED.code();
         if (wasElecting && !isElecting && agent != null) {
             extend(nowMs);
         }
         wasElecting = isElecting;
-        if (isExtended && (isElecting || hasTermCommitted() || nowMs > extendedUntilMs)) {
-            isExtended = false;
-            agent.extendTimeout(0);
+        if (sessionsExtensionNs > 0 && (isElecting || hasTermCommitted() || nowMs > extendedUntilMs)) {
+            sessionsExtensionNs = 0;
+        }
+        // An election reads the context, and a leader or follower reads the field.
+        consensus.leaderHeartbeatTimeoutNs(configuredNs + SYNCS_PER_TIMEOUT * slowSyncNs);
+        final long timeoutNs = consensus.leaderHeartbeatTimeoutNs() + sessionsExtensionNs;
+        if (timeoutNs != appliedNs && agent != null) {
+            appliedNs = timeoutNs;
+            agent.setTimeout(timeoutNs);
         }
     }
 
@@ -82,10 +93,9 @@ public final class NewTermTimeouts {
                 .recordingLog()
                 .findTermEntry(consensus.leadershipTermIdCounter().get());
         final long extensionMs = agent.sessions().size() * EXTENSION_PER_SESSION_MS;
-        isExtended = true;
+        sessionsExtensionNs = TimeUnit.MILLISECONDS.toNanos(extensionMs);
         termStartPosition = term == null ? consensus.commitPositionCounter().get() : term.termBaseLogPosition;
         extendedUntilMs = nowMs + extensionMs;
-        agent.extendTimeout(extensionMs);
     }
 
     /** It is true at once for a member that rejoins a term, so that an idle cluster does not leave it extended. */

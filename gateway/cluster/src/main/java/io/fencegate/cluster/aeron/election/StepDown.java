@@ -42,10 +42,19 @@ public final class StepDown {
     public void request(final long term, final long laterTerm, final long nowMs) {
         final long position = consensus.commitPositionCounter().get();
         consensus.nodeStateFile().proposeMaxCandidateTermId(laterTerm, position, nowMs);
+        requestVote(term, laterTerm, nowMs);
+    }
+
+    /** Like {@link #request}, but stores no vote, so this member can still vote for its successor. */
+    public void handOver(final long term, final long nowMs) {
+        requestVote(term, term + 1, nowMs);
+    }
+
+    private void requestVote(final long term, final long laterTerm, final long nowMs) {
         new RequestVoteEncoder()
                 .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
                 .logLeadershipTermId(term)
-                .logPosition(position)
+                .logPosition(consensus.commitPositionCounter().get())
                 .candidateTermId(laterTerm)
                 .candidateMemberId(consensus.clusterMemberId())
                 .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);

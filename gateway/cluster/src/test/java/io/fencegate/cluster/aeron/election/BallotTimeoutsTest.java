@@ -17,8 +17,8 @@ class BallotTimeoutsTest {
         final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
         final BallotTimeouts ballots = new BallotTimeouts(consensus);
         for (final ElectionState state : ElectionState.values()) {
-            ballots.onDutyCycle(state.code());
-            ballots.onDutyCycle(state.code());
+            ballots.onDutyCycle(state.code(), 0);
+            ballots.onDutyCycle(state.code(), 0);
             assertEquals(
                     state == ElectionState.FOLLOWER_BALLOT ? 500 : 250, consensus.electionTimeoutNs(), state::name);
         }
@@ -58,8 +58,32 @@ class BallotTimeoutsTest {
         }
     }
 
+    @Test
+    void aBallotHasTimeForSlowSyncs() {
+        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
+
+        new BallotTimeouts(consensus).onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 700);
+
+        assertEquals(2350, consensus.electionTimeoutNs());
+    }
+
+    @Test
+    void ballotsThatKeepFailingGetLongerUntilTheElectionEnds() {
+        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
+        final BallotTimeouts ballots = new BallotTimeouts(consensus);
+        for (final long expected : new long[] {250, 250, 500, 1000, 2000, 4000, 4000}) {
+            ballots.onDutyCycle(ElectionState.CANVASS.code(), 0);
+            ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+            assertEquals(expected, consensus.electionTimeoutNs());
+        }
+
+        ballots.onDutyCycle(ElectionState.CLOSED.code(), 0);
+        ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+        assertEquals(250, consensus.electionTimeoutNs());
+    }
+
     private static Runnable adjustmentOf(final ElectionFixture member) {
         final BallotTimeouts ballots = new BallotTimeouts(member.context());
-        return () -> ballots.onDutyCycle(member.state().code());
+        return () -> ballots.onDutyCycle(member.state().code(), 0);
     }
 }

@@ -60,6 +60,16 @@ class StepDownTest {
                 LATER_TERM + 1, member.context().nodeStateFile().candidateTerm().candidateTermId());
     }
 
+    @Test
+    void aLeaderThatHandsOverCanVoteInTheNextTerm() {
+        assertThrows(ClusterEvent.class, () -> stepDown.handOver(0, 0));
+        assertFalse(member.isLeader());
+
+        member.startElection();
+        member.requestVote();
+        assertEquals(ElectionState.FOLLOWER_BALLOT, member.state());
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"LEADER_LOG_REPLICATION", "LEADER_READY"})
     void aWaitingWinnerAbandonsItsElection(final ElectionState waiting) {

@@ -129,6 +129,8 @@ public enum FaultKind {
     OLD_LEADER_REJOINED("old leader rejoined after a vote"),
     /** A leader steps down, because a follower has voted in a later term. */
     STEPPED_DOWN_FOR_VOTE("leader stepped down for a vote"),
+    /** A leader steps down, because its disk is much slower than a majority's. */
+    HANDED_OVER("slow leader handed over"),
     /** Aeron truncates entries that a member has applied. */
     APPLIED_ENTRIES_TRUNCATED("applied entries truncated"),
     /** A member finds that its journal does not match the log. */

@@ -42,6 +42,9 @@ public final class ReplicatedPlans {
         if (Math.floorMod(seed, 10) == 3) {
             addRollback(random.between(SECOND_NS, endNs), random, stimuli);
         }
+        if (Math.floorMod(seed, 10) == 7) {
+            addSlowDisk(random.between(SECOND_NS, endNs), random, stimuli);
+        }
         LogPlans.add(seed, true, endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));
@@ -75,6 +78,14 @@ public final class ReplicatedPlans {
             stimuli.add(new Stimulus(atNs + i * SECOND_NS / 2, StimulusKind.BURST, 0, 0, 2));
         }
         stimuli.add(new Stimulus(atNs + 5 * SECOND_NS, StimulusKind.BURST, 0, 0, 2));
+    }
+
+    /** Clients write meanwhile, so a leader that hands over has entries that only its followers have synced. */
+    private static void addSlowDisk(final long atNs, final SeededRandom random, final List<Stimulus> stimuli) {
+        stimuli.add(new Stimulus(atNs, StimulusKind.SLOW_DISK, 0, Plan.argument(random), 4 * SECOND_NS));
+        for (int i = 0; i <= 4; i++) {
+            stimuli.add(new Stimulus(atNs + i * SECOND_NS, StimulusKind.BURST, 0, 0, 2));
+        }
     }
 
     static Stimulus draw(final StimulusKind kind, final long atNs, final SeededRandom random) {

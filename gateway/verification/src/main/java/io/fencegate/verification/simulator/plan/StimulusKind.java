@@ -87,6 +87,8 @@ public enum StimulusKind {
     SPLIT_MEMBERS(false, 0),
     /** The log applies back pressure to the leader. */
     STALL_LOG(false, 0),
+    /** The leader's syncs become slow, or those of all members. */
+    SLOW_DISK(false, 0),
     /** The leader loses its session with the log. */
     LOSE_LOG_SESSION(false, 0),
     /** The disk of one member, or of all, fills up. */

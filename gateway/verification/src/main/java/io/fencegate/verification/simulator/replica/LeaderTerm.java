@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.cluster.rules.HandOverRule;
 import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.verification.simulator.environment.FaultKind;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 final class LeaderTerm {
     private final MemberContext context;
     private final QuorumTracker tracker;
+    private final HandOverRule handOver;
     private final int memberId;
     private final long term;
     private final int[] reported;
@@ -25,6 +27,7 @@ final class LeaderTerm {
         this.term = term;
         final int members = context.settings().members();
         tracker = new QuorumTracker(memberId, members);
+        handOver = new HandOverRule(members);
         tracker.onTerm(term);
         tracker.onUpgraded(memberId, true);
         reported = new int[members];
@@ -32,6 +35,10 @@ final class LeaderTerm {
         heardNs = new long[members];
         Arrays.fill(reportedInTerm, -1);
         Arrays.fill(heardNs, nowNs);
+    }
+
+    HandOverRule handOver() {
+        return handOver;
     }
 
     QuorumTracker tracker() {

@@ -14,6 +14,9 @@ final class MemberDisk implements ReplicaJournal {
     /** Enough for one snapshot and a part of the next. */
     private static final int SPARE_LENGTH = 500;
 
+    private static final long QUICK_SYNC_NS = 1_000_000;
+    private static final long SLOW_SYNC_NS = 1_000_000_000;
+
     private final MemberContext context;
     private RaftLog log;
     private SimulatedJournal journal = new SimulatedJournal();
@@ -27,6 +30,7 @@ final class MemberDisk implements ReplicaJournal {
     private boolean isUpgraded = true;
     private long fullFromNs;
     private long lowUntilNs;
+    private long slowUntilNs;
     private int appendsToLive = Integer.MAX_VALUE;
 
     MemberDisk(final MemberContext context) {
@@ -138,6 +142,14 @@ final class MemberDisk implements ReplicaJournal {
     void fill(final long delayNs, final long durationNs) {
         fullFromNs = context.scheduler().nowNs() + delayNs;
         lowUntilNs = context.scheduler().nowNs() + durationNs;
+    }
+
+    void slowDown(final long durationNs) {
+        slowUntilNs = context.scheduler().nowNs() + durationNs;
+    }
+
+    long syncNs() {
+        return context.scheduler().nowNs() < slowUntilNs ? SLOW_SYNC_NS : QUICK_SYNC_NS;
     }
 
     boolean isLowOnSpace() {

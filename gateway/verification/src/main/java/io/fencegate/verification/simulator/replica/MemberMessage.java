@@ -30,6 +30,6 @@ sealed interface MemberMessage {
     record Refusal(int sender, long term, long voteTerm) implements MemberMessage {}
 
     /** A follower's report to Aeron's leader, and its confirmation for the {@code QuorumTracker}. */
-    record Report(int sender, long logTerm, int logEnd, long voteTerm, int confirmed, boolean isLowOnSpace)
+    record Report(int sender, long logTerm, int logEnd, long voteTerm, int confirmed, boolean isLowOnSpace, long syncNs)
             implements MemberMessage {}
 }

@@ -1,7 +1,9 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.cluster.rules.HandOverRule;
 import io.fencegate.cluster.rules.QuorumTracker;
 import io.fencegate.verification.simulator.environment.FaultKind;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A model of one member's Aeron consensus module, behind its filter of stale leaders. Unlike Raft, it truncates its log
@@ -24,6 +26,8 @@ final class SimulatedConsensus {
     private int committed;
     private long heartbeatNs;
     private long deadlineNs;
+    private long syncNs;
+    private long syncedAtNs;
 
     /** One bit per member that would vote, or has voted, for this one. */
     private int supporters;
@@ -100,8 +104,13 @@ final class SimulatedConsensus {
     }
 
     /** Handles timeouts, and advances a leader's commit position. */
-    void poll(final boolean isLowOnSpace, final long nowNs) {
-        if (state == State.LEADER) {
+    void poll(final boolean isLowOnSpace, final long ownSyncNs, final long nowNs) {
+        syncNs = ownSyncNs;
+        if (state == State.LEADER && syncNs >= HandOverRule.SLOW_NS && nowNs < syncedAtNs + syncNs) {
+            // It commits once for each sync, but is not silent meanwhile.
+            leaderTerm.onPosition(memberId, log.term(), committed, nowNs);
+        } else if (state == State.LEADER) {
+            syncedAtNs = nowNs;
             committed = leaderTerm.commit(committed, log.end(), isLowOnSpace, nowNs);
         }
         if (nowNs < deadlineNs) {
@@ -140,8 +149,8 @@ final class SimulatedConsensus {
             }
         } else if (state == State.FOLLOWER && isSendDue) {
             final int confirmed = appliedTerm == log.term() ? log.end() : 0;
-            final MemberMessage report =
-                    new MemberMessage.Report(memberId, log.term(), log.end(), log.voteTerm(), confirmed, isLowOnSpace);
+            final MemberMessage report = new MemberMessage.Report(
+                    memberId, log.term(), log.end(), log.voteTerm(), confirmed, isLowOnSpace, syncNs);
             if (isHeartbeatDue || !report.equals(sent)) {
                 sent = report;
                 context.links().send(memberId, leaderId, report);
@@ -157,6 +166,9 @@ final class SimulatedConsensus {
         if (tracker.isOutdated()) {
             context.counters().count(FaultKind.STEPPED_DOWN_FOR_VOTE);
             log.onVote(tracker.voteTermHighest());
+            enter(State.CANVASS, nowNs);
+        } else if (leaderTerm.handOver().isDue(syncNs, TimeUnit.NANOSECONDS.toMillis(nowNs))) {
+            context.counters().count(FaultKind.HANDED_OVER);
             enter(State.CANVASS, nowNs);
         } else if (leaderTerm.hearsMajority(nowNs)) {
             deadlineNs = nowNs + context.settings().heartbeatNs();
@@ -207,6 +219,11 @@ final class SimulatedConsensus {
         if (state == State.LEADER) {
             leaderTerm.onPosition(report.sender(), report.logTerm(), report.logEnd(), nowNs);
             leaderTerm.tracker().onUpgraded(report.sender(), true);
+            if (report.logTerm() == log.term() && report.confirmed() > 0) {
+                leaderTerm
+                        .handOver()
+                        .onFollower(report.sender(), report.syncNs(), TimeUnit.NANOSECONDS.toMillis(nowNs));
+            }
             leaderTerm
                     .tracker()
                     .onConfirmation(

@@ -160,6 +160,11 @@ public final class SimulatedMember extends Actor {
         disk.fill(fullAfterNs, durationNs);
     }
 
+    /** Makes each sync take a second. @param durationNs from now */
+    public void slowDisk(final long durationNs) {
+        disk.slowDown(durationNs);
+    }
+
     /** Makes the log refuse this leader's entries. @param durationNs from now */
     public void stallLog(final long durationNs) {
         if (isOpen()) {
@@ -180,6 +185,7 @@ public final class SimulatedMember extends Actor {
     public void heal() {
         dieAfter(Integer.MAX_VALUE);
         fillDisk(0, 0);
+        slowDisk(0);
         stallLog(0);
         start();
         resume();
@@ -340,7 +346,7 @@ public final class SimulatedMember extends Actor {
             wake(frontEnd.hasRequests() ? retryNs() : context.settings().heartbeatNs());
             return;
         }
-        consensus.poll(disk.isLowOnSpace(), nowNs);
+        consensus.poll(disk.isLowOnSpace(), disk.syncNs(), nowNs);
         service.beforeRequests(nowNs);
         frontEnd.doWork(nowNs);
         final boolean isBackPressured = service.afterRequests();
