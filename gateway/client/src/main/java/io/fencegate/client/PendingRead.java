@@ -94,7 +94,7 @@ public final class PendingRead {
             }
         } else if (retry.isLate(nowNs)) {
             transientRefusal = null;
-            session.lose("timedOut=read");
+            session.onOverdue("timedOut=read");
         }
         return null;
     }

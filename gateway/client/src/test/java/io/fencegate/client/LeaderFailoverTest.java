@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client of three scripted members. Attempts outlast the calls, so only the leader search can save a call. */
+/** A client of three scripted members. Where attempts outlast the calls, only the leader search can save a call. */
 @Tag("system")
 class LeaderFailoverTest {
     private static final long CALL_MS = 30_000;
@@ -91,6 +91,38 @@ class LeaderFailoverTest {
         }
         first.goDeaf();
         member(2, Verdict.RECOVERING).takeOverFrom(first);
+        assertArrayEquals(new byte[] {7}, client.read("orders").payload());
+    }
+
+    @Test
+    void aSlowLeaderKeepsItsSession() {
+        final ScriptedGateway leader = member(0, null);
+        final FencegateClient client = client(200, CALL_MS);
+        final FencedWriter writer = client.open(grant(client));
+        final int opens = leader.opens.get();
+        final int hellos = leader.hellos.get();
+
+        leader.helloRefusal.set(Verdict.RECOVERING);
+        leader.pauseSessions(true);
+        final CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> {
+            Await.until(() -> leader.hellos.get() > hellos + 3);
+            leader.pauseSessions(false);
+        });
+
+        assertEquals(1, writer.write(new byte[] {1}).sequence());
+        commit.join();
+        assertEquals(opens, leader.opens.get());
+    }
+
+    @Test
+    void aDeadSessionIsReplacedAtTheSameLeader() {
+        final ScriptedGateway leader = member(0, null);
+        final FencegateClient client = client(200, CALL_MS);
+        final FencedWriter writer = client.open(grant(client));
+
+        leader.goDeaf();
+        assertEquals(1, writer.write(new byte[] {7}).sequence());
+        leader.goDeaf();
         assertArrayEquals(new byte[] {7}, client.read("orders").payload());
     }
 

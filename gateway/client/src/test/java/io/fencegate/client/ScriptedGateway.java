@@ -73,6 +73,7 @@ final class ScriptedGateway implements Agent, AutoCloseable {
     private final Subscription requests;
     private final String answerChannel;
     private final AgentRunner runner;
+    private List<ScriptedSession> paused = List.of();
     private FenceTable fences = newTable();
     private long journalId = 42;
     private long generation = 1;
@@ -132,6 +133,11 @@ final class ScriptedGateway implements Agent, AutoCloseable {
         run(() -> sessions.values().forEach(session -> session.isDeaf = true));
     }
 
+    /** Sets whether the requests of the present sessions stay unread. */
+    void pauseSessions(final boolean isPaused) {
+        run(() -> paused = isPaused ? List.copyOf(sessions.values()) : List.of());
+    }
+
     /** Becomes the leader with the fences and records of the last one, which must not serve any more. */
     void takeOverFrom(final ScriptedGateway leader) {
         leader.run(() -> run(() -> {
@@ -181,7 +187,7 @@ final class ScriptedGateway implements Agent, AutoCloseable {
             workCount++;
         }
         for (final ScriptedSession session : new ArrayList<>(sessions.values())) {
-            workCount += session.poll(FRAGMENT_LIMIT);
+            workCount += paused.contains(session) ? 0 : session.poll(FRAGMENT_LIMIT);
         }
         sessions.values().removeIf(session -> session.removeIfGone(fences));
         return workCount;

@@ -71,6 +71,9 @@ public final class FetchLink implements AutoCloseable {
 
     private boolean isTimeoutStale;
 
+    /** A leader may only be slow to commit, so its connection is kept until a search that includes it has a result. */
+    private boolean isOverdue;
+
     /** Until the first response only one request is sent, because the gateway may demand a login. */
     private boolean isEstablished;
 
@@ -155,7 +158,12 @@ public final class FetchLink implements AutoCloseable {
             isTimeoutStale = false;
             timeout.next(nowNs + (immediateCount == 0 && isEstablished ? WAIT_NS : 0));
         }
-        if ((!isEstablished || !inFlight.isEmpty() || !due.isEmpty()) && timeout.isLate(nowNs)) {
+        final boolean isLate = (!isEstablished || !inFlight.isEmpty() || !due.isEmpty()) && timeout.isLate(nowNs);
+        if (isOverdue && !isLate) {
+            CloseHelper.close(finder);
+        }
+        isOverdue = isLate;
+        if (isLate && (finder == null || finder.refusal() != null)) {
             connection.lose("timedOut=fetch");
         } else if (requests.isEmpty() && nowNs - usedNs > IDLE_NS) {
             connection.lose("closed=idle");
@@ -220,7 +228,7 @@ public final class FetchLink implements AutoCloseable {
         if (requests.isEmpty()) {
             finder.close();
             silence.reset();
-        } else if ((finder.isSearching() || silence.isSilent(nowNs, true, responses)) && findsLeader(true)) {
+        } else if ((finder.isSearching() || silence.isSilent(nowNs, true, responses)) && findsLeader(!isOverdue)) {
             connection.lose("replaced=leader");
             drop();
             connect(finder.leader());

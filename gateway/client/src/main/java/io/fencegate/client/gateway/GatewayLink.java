@@ -303,7 +303,7 @@ public final class GatewayLink implements AutoCloseable {
             return 0;
         }
         helloRefusal = null;
-        final GatewaySession found = finder.poll(nowNs, session != null, true);
+        final GatewaySession found = finder.poll(nowNs, session != null && !session.isOverdue(), true);
         if (found != null) {
             if (session != null) {
                 lossReason = "replaced=leader";
@@ -325,7 +325,7 @@ public final class GatewayLink implements AutoCloseable {
     private boolean isLeaderWanted(final long nowNs) {
         if (session != null) {
             neededNs = nowNs;
-            return silence.isSilent(nowNs, session.isWaiting(), session.responses());
+            return silence.isSilent(nowNs, session.isWaiting(), session.responses()) || session.isOverdue();
         }
         if (isNeeded()) {
             neededNs = nowNs;

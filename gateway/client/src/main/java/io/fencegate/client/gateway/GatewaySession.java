@@ -60,6 +60,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private int responsesPendingMax;
     private GatewayIdentity identity;
     private long responses;
+    private long responsesWhenOverdue = -1;
     private boolean isIdentifyDue;
     private boolean isUseOffsetsDue = true;
     private GatewayReply reply;
@@ -392,6 +393,25 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             state = GatewaySessionState.LOST;
             lossReason = reason;
         }
+    }
+
+    /**
+     * A leader whose commits are slow would take several more to start a session and open the resource again. So a
+     * member's session is kept until its link has a new one, which a leader starts only after its earlier responses.
+     */
+    @Override
+    public boolean onOverdue(final String reason) {
+        if (isMember) {
+            responsesWhenOverdue = responses();
+        } else {
+            lose(reason);
+        }
+        return !isMember;
+    }
+
+    /** Returns whether nothing has arrived since a response became overdue. */
+    boolean isOverdue() {
+        return responsesWhenOverdue == responses();
     }
 
     /** {@return the response to the last read, or null until it arrives} */

@@ -83,4 +83,15 @@ public interface SessionPort {
      * @param reason the cause, as {@code name=value}
      */
     void lose(String reason);
+
+    /**
+     * Reports that a response is overdue.
+     *
+     * @param reason the cause, as {@code name=value}
+     * @return whether that has ended the session; otherwise the response may still arrive
+     */
+    default boolean onOverdue(final String reason) {
+        lose(reason);
+        return true;
+    }
 }

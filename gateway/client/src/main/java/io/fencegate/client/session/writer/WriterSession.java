@@ -258,8 +258,8 @@ public final class WriterSession {
         final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0 || isTrimInFlight();
         if (hasResponse || hasSettled || sessionNumber == SessionPort.NONE || !expectsResponse) {
             times.onResponse(timeNs);
-        } else if (times.isAttemptTimedOut(timeNs)) {
-            port.lose(openId != 0 ? "timedOut=open" : "timedOut=write");
+        } else if (times.isAttemptTimedOut(timeNs)
+                && port.onOverdue(openId != 0 ? "timedOut=open" : "timedOut=write")) {
             onSessionLost(port.lossReason());
         }
         hasSettled = false;
