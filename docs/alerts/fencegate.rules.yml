@@ -157,3 +157,18 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "A disk has less than 10 % free, or less than 2 GiB and half."}
+      - alert: FencegateDiskSlow
+        expr: fencegate_gateway_sync_ns / 1e9 >= 0.25 or fencegate_sequencer_sync_ns / 1e9 >= 0.25
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A sync of this host's disk takes {{ $value | humanizeDuration }}."}
+      - alert: FencegateCommitsSlow
+        # An idle cluster keeps showing its last commit, so that counts only while the log advances.
+        expr: >-
+          fencegate_gateway_commit_ns / 1e9 >= 0.5
+          and (fencegate_gateway_commit_pending_ns > 0 or changes(fencegate_gateway_position_committed[2m]) > 0)
+          or fencegate_sequencer_commit_ns / 1e9 >= 0.5
+          and (fencegate_sequencer_commit_pending_ns > 0 or changes(fencegate_sequencer_position_committed[2m]) > 0)
+        for: 3m
+        labels: {severity: warning}
+        annotations: {summary: "A Raft commit takes {{ $value | humanizeDuration }} on this host."}

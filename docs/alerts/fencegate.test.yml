@@ -340,6 +340,29 @@ tests:
           - {labels: 'ALERTS{alertname="FencegateDiskNearlyFull",alertstate="firing",instance="gateway-small",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="FencegateDiskNearlyFull",alertstate="firing",instance="sequencer-large",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="FencegateDiskNearlyFull",alertstate="firing",instance="sequencer-small",severity="warning"}', value: 1}
+  - name: slow syncs and commits
+    interval: 1m
+    input_series:
+      - {series: 'fencegate_gateway_sync_ns{instance="gateway-slow"}', values: 700000000x30}
+      - {series: 'fencegate_gateway_sync_ns{instance="gateway-fine"}', values: 5000000x30}
+      - {series: 'fencegate_gateway_commit_ns{instance="gateway-hung"}', values: 9000000000x30}
+      - {series: 'fencegate_gateway_commit_pending_ns{instance="gateway-hung"}', values: 9000000000x30}
+      - {series: 'fencegate_gateway_commit_ns{instance="gateway-idle"}', values: 900000000x30}
+      - {series: 'fencegate_gateway_position_committed{instance="gateway-idle"}', values: 4096x30}
+      - {series: 'fencegate_sequencer_sync_ns{instance="sequencer-slow"}', values: 700000000x30}
+      - {series: 'fencegate_sequencer_sync_ns{instance="sequencer-fine"}', values: 5000000x30}
+      - {series: 'fencegate_sequencer_commit_ns{instance="sequencer-hung"}', values: 9000000000x30}
+      - {series: 'fencegate_sequencer_commit_pending_ns{instance="sequencer-hung"}', values: 9000000000x30}
+      - {series: 'fencegate_sequencer_commit_ns{instance="sequencer-idle"}', values: 900000000x30}
+      - {series: 'fencegate_sequencer_position_committed{instance="sequencer-idle"}', values: 4096x30}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FencegateDiskSlow",alertstate="firing",instance="gateway-slow",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateCommitsSlow",alertstate="firing",instance="gateway-hung",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateDiskSlow",alertstate="firing",instance="sequencer-slow",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FencegateCommitsSlow",alertstate="firing",instance="sequencer-hung",severity="warning"}', value: 1}
   - name: a healthy system raises no alert
     interval: 1m
     input_series:

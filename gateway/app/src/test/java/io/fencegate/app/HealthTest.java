@@ -35,6 +35,16 @@ class HealthTest {
     private static final List<String> MEMBER_METRICS =
             List.of("fencegate_gateway_members", "fencegate_gateway_members_heard");
 
+    /** Only a node or member that syncs its Raft log has these. */
+    private static final List<String> SYNCED_METRICS = List.of(
+            "fencegate_gateway_position_committed",
+            "fencegate_gateway_sync_ns",
+            "fencegate_gateway_commit_ns",
+            "fencegate_gateway_commit_pending_ns",
+            "fencegate_sequencer_sync_ns",
+            "fencegate_sequencer_commit_ns",
+            "fencegate_sequencer_commit_pending_ns");
+
     @TempDir
     private Path directory;
 
@@ -79,7 +89,9 @@ class HealthTest {
             final String metrics = get("/metrics").body();
             for (final String metric : matches("(fencegate_\\w+)", Files.readString(RULES))) {
                 assertTrue(
-                        MEMBER_METRICS.contains(metric) || metrics.contains("# TYPE " + metric + " "),
+                        MEMBER_METRICS.contains(metric)
+                                || SYNCED_METRICS.contains(metric)
+                                || metrics.contains("# TYPE " + metric + " "),
                         metric + stat.err());
             }
             up.terminate();
@@ -113,9 +125,20 @@ class HealthTest {
     }
 
     @Test
-    void membersReportTheSizeOfTheirCluster() throws Exception {
+    void membersReportTheSizeOfTheirClusterAndTheirLatency() throws Exception {
         try (Spawned stat = serveMetrics();
-                Spawned up = start("up", "--nodes=1", "--gateways=3")) {
+                Spawned up = start("up", "--nodes=1", "--gateways=3", "--set=sequencer.durability=disk")) {
+            for (final String metric : SYNCED_METRICS) {
+                Await.slowlyUntil(() -> get("/metrics").body().contains("# TYPE " + metric + " "), () -> metric);
+            }
+            Await.slowlyUntil(
+                    () -> run("write", "orders").exitCode() == 0
+                            && matches(
+                                                    "(fencegate_gateway_(?:sync|commit)_ns\\S+) [1-9]",
+                                                    get("/metrics").body())
+                                            .size()
+                                    == 6,
+                    () -> "a member has measured no sync or no commit");
             for (final String metric : MEMBER_METRICS) {
                 Await.slowlyUntil(() -> get("/metrics").body().contains(metric + "{name=\"node0\"} 3.0"), () -> metric);
             }

@@ -2,6 +2,7 @@ package io.fencegate.app.stat;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.latency.LatencyCounters;
 import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.cluster.maintenance.NodeState;
 import java.util.List;
@@ -33,6 +34,8 @@ final class MemberCounters {
                 member.put("readiness", state == null ? "code" + value : state.name());
             } else if (NUMBERS.containsKey(typeId)) {
                 member.put(NUMBERS.get(typeId), value);
+            } else if (LatencyCounters.NAMES.containsKey(typeId)) {
+                member.put(LatencyCounters.NAMES.get(typeId), value);
             }
         });
         MONOTONIC.forEach(member::markMonotonic);

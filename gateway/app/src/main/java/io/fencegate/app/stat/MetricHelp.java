@@ -17,6 +17,9 @@ final class MetricHelp {
             case "pid" -> "Process id.";
             case "diskBytes" -> "Size of the file system that holds the server's data.";
             case "diskFreeBytes" -> "Bytes of that file system that the server may still use.";
+            case "syncNs" -> "Duration of the last sync of the disk, or of the current one if longer, in nanoseconds.";
+            case "commitNs" -> "Duration of the last Raft commit, or of the current one if longer, in nanoseconds.";
+            case "commitPendingNs" -> "Time for which a log entry has been awaiting its commit, in nanoseconds.";
             case "errorLog" -> "Occurrences of each distinct error in the error log.";
             default ->
                 switch (role) {

@@ -4,6 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.fencegate.cluster.latency.LatencyCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
@@ -60,6 +61,8 @@ final class NodeCounters implements CountersFile.Visitor {
     public void onCounter(final int typeId, final DirectBuffer key, final String label, final long value) {
         if (SequencerCountersDescriptor.isType(typeId)) {
             onLeaseTable(typeId, SequencerCountersDescriptor.code(key), value);
+        } else if (LatencyCounters.NAMES.containsKey(typeId)) {
+            node.put(LatencyCounters.NAMES.get(typeId), value);
         } else {
             onCluster(typeId, value);
         }

@@ -56,6 +56,9 @@ public final class StatusPorts implements AutoCloseable {
             "diskBytes",
             "diskFreeBytes",
             "diskFull",
+            "syncNs",
+            "commitNs",
+            "commitPendingNs",
             "listen");
 
     private final Configuration configuration;

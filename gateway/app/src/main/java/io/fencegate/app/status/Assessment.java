@@ -12,16 +12,22 @@ import java.util.stream.Collectors;
 
 /** What the reports of a deployment's servers say about the whole. It errs towards less. Immutable. */
 final class Assessment {
+    private static final long SLOW_COMMIT_MS = 1000;
+
+    /** The default timeout of clients. */
+    private static final long STALLED_COMMIT_MS = 10_000;
+
     private final List<Server> servers;
     private final Map<String, List<Server>> clusters;
     private final List<String> outages = new ArrayList<>();
     private final List<String> weaknesses = new ArrayList<>();
+    private final List<String> delays = new ArrayList<>();
 
     /** The state of a deployment. */
     enum State {
-        /** Every server is ready. */
+        /** Every server is ready, and a write would commit now. */
         HEALTHY,
-        /** It grants leases and accepts writes, but a server is not ready, secrets differ, or no gateway is known. */
+        /** It serves, but a server is slow or not ready, secrets differ, or no gateway is known. */
         DEGRADED,
         /** The sequencer or a partition does not serve, or is not known to. */
         UNAVAILABLE
@@ -33,6 +39,8 @@ final class Assessment {
                 .filter(server -> !server.role().equals(Server.PROXY))
                 .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         clusters.forEach(this::assess);
+        clusters.forEach(this::assessDelays);
+        weaknesses.addAll(delays);
         if (haveDifferentSecrets()) {
             weaknesses.add("the hosts have different secret files; copy the current one to all");
         }
@@ -52,7 +60,9 @@ final class Assessment {
         }
         final boolean areAllReady = servers.stream()
                 .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
-        return areAllReady && hasGateway() && !haveDifferentSecrets() ? State.HEALTHY : State.DEGRADED;
+        return areAllReady && delays.isEmpty() && hasGateway() && !haveDifferentSecrets()
+                ? State.HEALTHY
+                : State.DEGRADED;
     }
 
     /** Returns whether every cluster would keep a majority of ready servers, whichever host failed now. */
@@ -131,6 +141,18 @@ final class Assessment {
                 .toList();
         if (!needed.isEmpty()) {
             weaknesses.add(cluster + " needs " + String.join(" and ", needed) + ": " + count);
+        }
+    }
+
+    private void assessDelays(final String cluster, final List<Server> members) {
+        members.stream()
+                .filter(Server::hasSlowDisk)
+                .forEach(slow -> delays.add(slow.address() + " has a slow disk: syncMs=" + slow.syncMs()));
+        final long pendingMs = leaderOf(cluster).map(Server::commitPendingMs).orElse(0L);
+        if (pendingMs >= STALLED_COMMIT_MS) {
+            outages.add(cluster + " does not commit: pendingMs=" + pendingMs);
+        } else if (pendingMs >= SLOW_COMMIT_MS) {
+            delays.add(cluster + " commits slowly: pendingMs=" + pendingMs);
         }
     }
 

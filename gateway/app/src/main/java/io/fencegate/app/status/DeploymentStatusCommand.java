@@ -26,14 +26,14 @@ import picocli.CommandLine.Mixin;
             "Asks each sequencer node and gateway over TCP, at the number of its UDP port, and needs no quorum and no"
                     + " login. It waits 2s for a server, unless --timeout is given. LAG is in records for a gateway"
                     + " and in bytes for a sequencer node. TABLE is the use of the fence table, or of the limit on"
-                    + " leases."
+                    + " leases. SYNC and COMMIT are the latest times of a disk sync and of a Raft commit."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate status --url fencegate://a,b,c",
             "",
-            "Exit codes: 0 every server is ready; 1 it serves, but a server is not ready; 2 invalid usage;"
+            "Exit codes: 0 every server is ready; 1 it serves, but a server is slow or not ready; 2 invalid usage;"
                     + " 3 the sequencer or a partition does not serve, or cannot be reached."
         })
 public final class DeploymentStatusCommand implements Callable<Integer> {

@@ -2,6 +2,7 @@ package io.fencegate.app.status;
 
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One server of a deployment, as it has described itself. Immutable.
@@ -21,13 +22,21 @@ record Server(String role, int partition, int node, String address, String host,
     /** The state of a server whose status port has sent no report. */
     static final String UNREACHABLE = "UNREACHABLE";
 
+    private static final long SLOW_SYNC_MS = 500;
+
+    /** A write may wait for two syncs, and clients give up after 10 s by default. */
+    private static final long STALLED_SYNC_MS = 5000;
+
     /** Returns the name of its cluster, for messages. */
     String cluster() {
         return role.equals(GATEWAY) ? "the gateway of partition " + partition : "the " + role;
     }
 
-    /** Returns its readiness, or {@code DISK_FULL} for a gateway that is ready but refuses writes. */
+    /** Returns its readiness, unless its disk has stalled, or is so full that it refuses writes. */
     String state() {
+        if (syncMs() >= STALLED_SYNC_MS) {
+            return "DISK_STALLED";
+        }
         final String state = fields.getOrDefault("state", UNREACHABLE);
         return state.equals("READY") && number("diskFull").orElse(0) == 1 ? "DISK_FULL" : state;
     }
@@ -42,6 +51,19 @@ record Server(String role, int partition, int node, String address, String host,
                 && (role.equals(GATEWAY)
                         ? "true".equals(fields.get("serving"))
                         : "LEADER".equals(fields.get("nodeRole")));
+    }
+
+    boolean hasSlowDisk() {
+        return syncMs() >= SLOW_SYNC_MS;
+    }
+
+    long syncMs() {
+        return TimeUnit.NANOSECONDS.toMillis(number("syncNs").orElse(0));
+    }
+
+    /** Returns for how long a log entry has been awaiting its commit, or 0. */
+    long commitPendingMs() {
+        return TimeUnit.NANOSECONDS.toMillis(number("commitPendingNs").orElse(0));
     }
 
     /** Returns its Raft term, or 0 if it has none. */

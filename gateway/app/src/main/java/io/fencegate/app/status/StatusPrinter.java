@@ -5,6 +5,7 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.output.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 /** Prints an assessment: a row or an object for each server, and then the verdict. */
 final class StatusPrinter {
     private static final List<String> HEADER =
-            List.of("SERVER", "ADDRESS", "STATE", "ROLE", "LAG", "DISK", "TABLE", "VERSION");
+            List.of("SERVER", "ADDRESS", "STATE", "ROLE", "LAG", "DISK", "TABLE", "SYNC", "COMMIT", "VERSION");
 
     private static final List<String> NUMBERS = List.of(
             "leadershipTerm",
@@ -23,7 +24,10 @@ final class StatusPrinter {
             "nameBytes",
             "nameBytesMax",
             "leases",
-            "leasesMax");
+            "leasesMax",
+            "syncNs",
+            "commitNs",
+            "commitPendingNs");
 
     private static final int COMMIT_LENGTH = 8;
 
@@ -90,6 +94,8 @@ final class StatusPrinter {
                 lag.isPresent() ? Long.toString(lag.getAsLong()) : "-",
                 percent(used, server.number("diskBytes")),
                 isGateway ? tableOf(server) : percent(server.number("leases").orElse(0), server.number("leasesMax")),
+                milliseconds(server.number("syncNs").orElse(0)),
+                milliseconds(server.number("commitNs").orElse(0)),
                 versionOf(server));
     }
 
@@ -114,6 +120,10 @@ final class StatusPrinter {
 
     private static String percent(final long used, final OptionalLong limit) {
         return limit.orElse(0) > 0 ? (long) (100.0 * used / limit.getAsLong()) + "%" : "-";
+    }
+
+    private static String milliseconds(final long durationNs) {
+        return durationNs > 0 ? String.format(Locale.ROOT, "%.1fms", durationNs / 1e6) : "-";
     }
 
     private static String versionOf(final Server server) {

@@ -77,6 +77,28 @@ class AssessmentTest {
         assertEquals(false, new Assessment(servers).canLoseHost());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0, syncNs,          499,   HEALTHY,     ''",
+        "0, commitNs,        9000,  HEALTHY,     ''",
+        "0, syncNs,          1000,  DEGRADED,    a:0 has a slow disk: syncMs=1000",
+        "1, syncNs,          9000,  DEGRADED,    b:1 has a slow disk: syncMs=9000",
+        "0, syncNs,          9000,  UNAVAILABLE, a:0 has a slow disk: syncMs=9000",
+        "0, commitPendingNs, 1000,  DEGRADED,    the gateway of partition 0 commits slowly: pendingMs=1000",
+        "0, commitPendingNs, 10000, UNAVAILABLE, the gateway of partition 0 does not commit: pendingMs=10000"
+    })
+    void healthyMeansThatAWriteWouldCommitNow(
+            final int node, final String field, final long ms, final Assessment.State state, final String lastReason) {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.get(node).fields().put(field, ms + "000000");
+
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(state, assessment.state());
+        assertEquals(lastReason, assessment.reasons().stream().reduce("", (earlier, later) -> later));
+        assertEquals(state == Assessment.State.HEALTHY, assessment.canLoseHost());
+    }
+
     private static List<Server> cluster(
             final String role, final int partition, final String letters, final String hosts) {
         final List<Server> servers = new ArrayList<>();
