@@ -6,8 +6,13 @@ import java.nio.file.Path;
 public final class FloorMissingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The {@code reason} describes why fences may be missing. */
-    FloorMissingException(final Path directory, final String reason) {
+    /**
+     * Internal: creates the exception.
+     *
+     * @param directory the journal's
+     * @param reason why fences may be missing
+     */
+    public FloorMissingException(final Path directory, final String reason) {
         super("a token floor is required because fences may be missing: directory=" + directory + " reason: " + reason);
     }
 }

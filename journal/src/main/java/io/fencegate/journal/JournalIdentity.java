@@ -44,6 +44,16 @@ public record JournalIdentity(long journalId, long floor) {
     }
 
     /**
+     * Reads the highest token floor that an operator has given a journal.
+     *
+     * @param journal its directory
+     * @return that floor, or 0
+     */
+    public static long declaredFloor(final Path journal) {
+        return floorOf(new JournalDirectory(journal));
+    }
+
+    /**
      * Reads the token floor that a journal enforces. Unlike the operator's, it is part of every member's copy.
      *
      * @param journal its directory

@@ -2,8 +2,12 @@ package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.core.grant.Token;
+import io.fencegate.core.lease.order.TokenSequence;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.JournalRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,6 +112,77 @@ class BackupTest {
         final InProcess restored = InProcess.run(
                 "restore", backups.toString(), "--floor=9", "--dir=" + target, "--set=gateway.partition=1/2");
         assertEquals(0, restored.exitCode(), restored.err());
+    }
+
+    @Test
+    void aRestoreIsAboveEarlierRestoresOfAnyBackupInTheSeries() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        assertEquals(0, backUp().exitCode());
+
+        final long first = stepOf(restoreWithoutSequencer("backup-000002", "first"));
+        assertEquals(first + 4, stepOf(restoreWithoutSequencer("backup-000001", "second")));
+        assertEquals(first + 8, stepOf(restoreWithoutSequencer("backup-000002", "third")));
+        assertEquals(0, backUp().exitCode());
+    }
+
+    @Test
+    void aRestoreWithoutAUsableRecordWarnsAndGetsAnotherFloor() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        Files.writeString(backups.resolve("backup-000001/restored"), "9000000000000000000 crc=0\n");
+
+        final InProcess first = restoreWithoutSequencer("", "first");
+        assertTrue(first.err().contains("cannot record this restore"), first.err());
+        assertTrue(stepOf(first) <= 16, first.out());
+        assertNotEquals(floorOf(first), floorOf(restoreWithoutSequencer("", "second")));
+    }
+
+    @Test
+    void aRestoreIsAboveTheFencesOfNewerBackups() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        try (SampleJournal newer = new SampleJournal(backups.resolveSibling("newer"), 1 << 20)) {
+            newer.fence(0, "orders", Token.of(30 * TokenSequence.TERM_OFFSET_STEP, 1), "");
+        }
+        Files.move(
+                backups.resolveSibling("newer"),
+                Files.createDirectory(backups.resolve("backup-000002")).resolve("journal"));
+        Files.createDirectory(backups.resolve("backup-000003"));
+
+        assertEquals(33, stepOf(restoreWithoutSequencer("backup-000001", "first")));
+    }
+
+    @Test
+    void anImportNeedsANewFloorIfTheStoredOneIsNoLongerTheBoundOne() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        final long floor = floorOf(restoreWithoutSequencer("", "first"));
+        final Path restored = backups.resolveSibling("first/journal");
+        final String[] command = {"journal", "import", restored.toString(), "--dir=" + backups.resolveSibling("member")
+        };
+
+        // As after power loss, the stored floor is above the declared one.
+        Files.writeString(restored.resolve("declared.floor"), BoundFloor.above(0, 1) + "\n");
+        final InProcess refused = InProcess.run(command);
+        assertTrue(refused.err().contains("its import needs a new floor"), refused.err());
+        Files.writeString(restored.resolve("declared.floor"), floor + "\n");
+        assertEquals(0, InProcess.run(command).exitCode());
+    }
+
+    private InProcess restoreWithoutSequencer(final String backup, final String name) throws IOException {
+        final Path target = Files.createDirectory(backups.resolveSibling(name));
+        assertEquals(
+                0,
+                InProcess.run("keygen", target.resolve("seal.key").toString()).exitCode());
+        final InProcess restored = InProcess.run(
+                "restore", backups.resolve(backup).toString(), "--dir=" + target, "--set=journal.segment.length=1m");
+        assertEquals(0, restored.exitCode(), restored.err());
+        return restored;
+    }
+
+    private static long floorOf(final InProcess restored) {
+        return Long.parseLong(restored.out().replaceFirst("(?s).* floor=(\\d+) .*", "$1"));
+    }
+
+    private static long stepOf(final InProcess restored) {
+        return Token.term(floorOf(restored)) / TokenSequence.TERM_OFFSET_STEP;
     }
 
     private InProcess backUp(final String... options) {

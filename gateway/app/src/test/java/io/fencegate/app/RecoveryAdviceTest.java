@@ -200,6 +200,7 @@ class RecoveryAdviceTest {
         fence("d", old);
         stop(lost);
 
+        shell("cp -a backups offsite");
         final String first = "restore " + path("backups/partition0");
         assertTrue(run(2, "new/partition0", first).err().contains("put its key back as " + path("new/seal.key")));
         shell("install -D -m 600 d/seal.key new/seal.key");
@@ -209,10 +210,21 @@ class RecoveryAdviceTest {
         assertEquals(2, early.awaitExit(), early.err());
         assertTrue(early.err().contains("a partition's directory is missing"), early.err());
         run(0, "new/partition1", "restore " + path("backups/partition1"));
-        ready(start("new", up));
+        final Spawned standIn = ready(start("new", up));
 
         assertStale("new", old);
-        acquireAndWrite("new");
+        final String ofStandIn = acquireAndWrite("new");
+        stop(standIn);
+
+        // This copy has no record of the first restore, so the estimate is no higher.
+        shell("install -D -m 600 d/seal.key again/seal.key");
+        for (final String partition : List.of("partition0", "partition1")) {
+            run(0, "again/" + partition, "restore " + path("offsite/" + partition));
+        }
+        ready(start("again", up));
+        final InProcess write = run(1, "again", "write orders --ticket " + ofStandIn);
+        assertTrue((write.out() + write.err()).contains("BAD_SEAL"), write::toString);
+        acquireAndWrite("again");
     }
 
     private Spawned startSequencer() throws IOException {

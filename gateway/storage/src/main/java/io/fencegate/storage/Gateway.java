@@ -5,6 +5,7 @@ import io.fencegate.core.fence.TokenCeiling;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.line.EventLoopAgent;
@@ -159,6 +160,13 @@ public final class Gateway implements AutoCloseable {
                 .mayExceedLimits(limits.isAutomatic());
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         fences.raiseFloor(journal.recovered().floor());
+        // The stored floor will not do, because power loss raises that too.
+        config.scope()
+                .bindSeals(
+                        sealer,
+                        Math.max(
+                                floor.token(),
+                                JournalIdentity.declaredFloor(config.journal().directory())));
         PartitionFile.claim(config.journal().directory(), config.scope().partition(), fences.size() > 0);
         ScopeMismatchException.check(
                 config.scope(), fences, config.journal().directory().toString());

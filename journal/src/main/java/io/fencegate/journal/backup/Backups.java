@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *   incomplete/               that backup, or an interrupted one
  *   backup-000001/manifest    a whole backup
  *   backup-000001/journal/
+ *   backup-000001/restored    its {@link RestoreRecord}, after a restore
  * </pre>
  *
  * @param root the directory
@@ -45,11 +46,12 @@ public record Backups(Path root) {
         return Files.exists(root.resolve(Manifest.FILE_NAME)) || Files.exists(journalOf(root));
     }
 
-    /** Returns whether the directory has no entries other than a manifest and a journal. */
+    /** Returns whether the directory has no entries other than those of one backup. */
     public boolean hasOnlyOneBackup() throws IOException {
         return Files.isReadable(root)
                 && names().stream()
                         .allMatch(name -> name.equals(Manifest.FILE_NAME)
+                                || name.equals(RestoreRecord.FILE_NAME)
                                 || root.resolve(name).equals(journalOf(root)));
     }
 

@@ -14,6 +14,7 @@ import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Progress;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.assembly.process.Components;
+import io.fencegate.assembly.registry.BackupHistory;
 import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.StoredJournal;
 import io.fencegate.assembly.role.StoppedSequencer;
@@ -65,6 +66,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class RestoreCommand extends ClientCommand {
     private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
+
+    /** A trial with an enormous {@code --floor} must not make the real restore use up the tokens. */
+    private static final long GIVEN_FLOOR_RECORDED_MAX = 1L << 62;
 
     @Parameters(paramLabel = "BACKUP", description = "One backup, or the TARGET of fencegate backup for the newest.")
     private Path backup;
@@ -148,6 +152,9 @@ public final class RestoreCommand extends ClientCommand {
                 restore.run(new Floor(floor), progress::update);
             }
             StoredJournal.in(journal.directory()).onRestored();
+            if (!isDrill && (floorText == null || floor < GIVEN_FLOOR_RECORDED_MAX)) {
+                new BackupHistory(restore.backup(), terminal()::printNotice).record(floor);
+            }
             printResult(
                     restore,
                     journal.directory(),

@@ -156,6 +156,10 @@ public final class ImportCommand implements Callable<Integer> {
     private static JournalReport importWith(final Floor floor, final Path from, final JournalConfig target) {
         final StoredJournal source = StoredJournal.in(from);
         source.requireNew(floor);
+        if (source.wouldLoseBinding(floor)) {
+            throw new FloorMissingException(
+                    from, "this journal was restored and has crashed since, so its import needs a new floor above 0");
+        }
         final JournalReport report = JournalImport.run(from, target, floor);
         source.handOver(target.directory().getParent(), floor.equals(Floor.NONE));
         if (JournalIdentity.storedFloor(target.directory()) < floor.token()) {

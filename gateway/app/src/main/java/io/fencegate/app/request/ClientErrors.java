@@ -263,7 +263,7 @@ public final class ClientErrors {
         final String meaning = switch (verdict) {
             case BAD_SEAL ->
                 "the ticket's seal matches none of the gateway's keys:"
-                        + " the ticket was altered, comes from another system or uses a retired key;"
+                        + " the ticket was altered, comes from another system, predates a restore or uses a retired key;"
                         + " acquire a new lease";
             case NOT_OWNER -> "another session or client owns the resource; acquire a new lease";
             case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource, or it was deleted";

@@ -16,6 +16,7 @@ import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.Server;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.Floor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +107,11 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     }
 
     @Override
+    public Configuration withSequencer(final Configuration configuration) {
+        return starter == Site.Starter.UP ? withSequencer(configuration, endpoints) : configuration;
+    }
+
+    @Override
     public Floor beforeStart(
             final Configuration configuration, final Path directory, final List<Integer> members, final Floor floor) {
         final List<Site> sites = members.isEmpty()
@@ -153,6 +159,10 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
             throw atStart(RefusalText.of(site, new RegistryCheck.Finding(server.get(), refusal, null)));
         }
         if (endpoints.isEmpty()) {
+            if (BoundFloor.is(CheckInRules.entryOf(server.get(), stored, null).floor())) {
+                terminal.printNotice("warning: this journal's token floor is an estimate, and a gateway that does not"
+                        + " check in may accept earlier tickets above it; let it check in, or use a new seal key");
+            }
             return;
         }
         final boolean actsAsInit = starter == Site.Starter.UP && stored.intent() == Intent.NONE;
@@ -183,11 +193,7 @@ public final class StartChecks implements ServerChecks, AutoCloseable {
     }
 
     private Site siteOf(final Configuration configuration, final Path directory, final OptionalInt member) {
-        return new Site(
-                starter == Site.Starter.UP ? withSequencer(configuration, endpoints) : configuration,
-                directory,
-                member,
-                starter);
+        return new Site(withSequencer(configuration), directory, member, starter);
     }
 
     private static Configuration withSequencer(final Configuration configuration, final String endpoints) {

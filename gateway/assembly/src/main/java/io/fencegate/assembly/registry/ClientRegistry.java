@@ -69,6 +69,11 @@ final class ClientRegistry implements Registry {
         return grant.token();
     }
 
+    @Override
+    public boolean isSealed(final Duration wait) {
+        return keys.isPresent() || !client.keys().live().fingerprints().isEmpty();
+    }
+
     /** During a rotation the sequencer may lack some keys of the file, so this looks for one that it accepts. */
     private Standing sendSigned(final CheckIn request) {
         LeaseRefusedException refusal = null;

@@ -12,13 +12,17 @@ import io.fencegate.assembly.role.StoppedSequencer;
 import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.checkin.CheckInSession;
+import io.fencegate.core.checkin.FloorEvidence;
+import io.fencegate.core.checkin.FloorPlan;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.Standing;
 import io.fencegate.journal.Floor;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +32,7 @@ import java.util.function.Consumer;
 
 /**
  * Gets a token floor for a journal that may lack fences: a token above all that were issued. If the sequencer has lost
- * its state too, the floor is several term steps above the highest token that survives.
+ * its state too, the floor is an estimate, and seals are bound to it: see {@link FloorPlan}.
  *
  * <p>Runs on the main thread.
  */
@@ -38,9 +42,12 @@ public final class NewFloor {
             "; set client.sequencer.endpoints to get a token floor from the sequencer,"
                     + " or pass --floor: 0 if no fence can be missing, or else a token above all that were issued";
 
-    private static final String ESTIMATE = "warning: no sequencer has a record of this journal's newest tokens, so its"
-            + " floor is an estimate. If the sequencer was rebuilt or rolled back more than three times since the"
-            + " journal's last token, use a new seal key, so that no earlier ticket is accepted";
+    private static final String ESTIMATE =
+            "warning: no sequencer has a record of this journal's newest tokens, so its" + " floor is an estimate. ";
+    private static final String BOUND = "The gateway will refuse every earlier ticket. If SQL tables, files or other"
+            + " stores check tokens, run fencegate raise-floor with the highest token in them";
+    private static final String UNBOUND = "If this backup was restored before, or the sequencer was rebuilt or rolled"
+            + " back more than three times since, use a new seal key, so that no earlier ticket is accepted";
 
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final int LEVEL_TRIES_MAX = 8;
@@ -64,14 +71,21 @@ public final class NewFloor {
             final Terminal terminal) {
         final Registry registry = new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
         final StoredJournal stored = StoredJournal.in(journal);
-        return fetch(registry, WAIT, stored.partition(), List.of(stored), terminal::printNotice);
+        return fetch(
+                registry,
+                WAIT,
+                stored.partition(),
+                List.of(stored),
+                tokenAfter(journal, terminal),
+                terminal::printNotice);
     }
 
     /** Returns a floor for a backup's journal whose sequencer was lost with it. */
     public static Floor withoutSequencer(final Path journal, final Terminal terminal) {
         final StoredJournal stored = StoredJournal.in(journal);
-        terminal.printNotice(ESTIMATE);
-        return above(0, TokenFloors.estimateAbove(Math.max(stored.tokenIssued(), stored.storedFloor())));
+        final FloorEvidence evidence = evidenceOf(List.of(stored), tokenAfter(journal, terminal));
+        terminal.printNotice(ESTIMATE + BOUND);
+        return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
     }
 
     /**
@@ -114,16 +128,26 @@ public final class NewFloor {
             final Partition partition,
             final List<StoredJournal> survivors,
             final Consumer<String> notices) {
-        final long surviving =
-                survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0);
-        final long stored =
-                survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0);
+        return fetch(registry, wait, partition, survivors, 0, notices);
+    }
+
+    private static Floor fetch(
+            final Registry registry,
+            final Duration wait,
+            final Partition partition,
+            final List<StoredJournal> survivors,
+            final long tokenLater,
+            final Consumer<String> notices) {
+        final FloorEvidence evidence = evidenceOf(survivors, tokenLater);
         final JournalEntry entry = new JournalEntry(partition, 0, 0, 0, "");
         final Optional<Standing> standing = look(registry, entry, wait);
         if (standing.isEmpty()) {
             final long token = registry.acquireToken(wait);
-            final long highest = Math.max(surviving, stored);
-            return above(token, token > surviving ? highest : TokenFloors.estimateAbove(highest));
+            if (token > evidence.tokenReached()) {
+                return above(token, evidence.floorStored());
+            }
+            notices.accept(ESTIMATE + UNBOUND);
+            return above(token, evidence.estimate());
         }
         if (standing.get().known() != null
                 && !standing.get().progress().hasReports()
@@ -131,11 +155,28 @@ public final class NewFloor {
             // A replacement is unfinished, and the gateway that it has replaced may still be raising fences.
             pause(NOTICE_MS);
         }
-        if (TokenFloors.mayHaveLostTokens(standing.get(), surviving)) {
-            notices.accept(ESTIMATE);
+        final FloorPlan plan =
+                FloorPlan.of(standing.get(), evidence, registry.isSealed(wait), new SecureRandom().nextLong());
+        requireReachable(plan.bound());
+        if (plan.isEstimate()) {
+            notices.accept(ESTIMATE + (plan.bound() == 0 ? UNBOUND : BOUND));
         }
-        final long below = TokenFloors.below(standing.get(), surviving, stored);
-        return above(issue(registry, entry, below < standing.get().token() ? 0 : below, wait), below);
+        final long issued = issue(registry, entry, plan.raise(), wait);
+        return plan.bound() == 0 ? above(issued, plan.below()) : new Floor(plan.bound());
+    }
+
+    private static long tokenAfter(final Path journalOfBackup, final Terminal terminal) {
+        return new BackupHistory(journalOfBackup.toAbsolutePath().getParent(), terminal::printNotice).tokenLater();
+    }
+
+    private static FloorEvidence evidenceOf(final List<StoredJournal> survivors, final long tokenLater) {
+        final long writtenMs =
+                survivors.stream().mapToLong(StoredJournal::lastRecordMs).max().orElse(0);
+        return new FloorEvidence(
+                survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0),
+                survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0),
+                tokenLater,
+                writtenMs == 0 ? 0 : System.currentTimeMillis() - writtenMs);
     }
 
     /** Waits briefly for check-ins, because the first command after an upgrade or a rebuild raises the feature level. */
@@ -176,13 +217,18 @@ public final class NewFloor {
         if (token > below) {
             return new Floor(token);
         }
-        if (below >= TokenFloors.UNREACHABLE - 2) {
+        // The number after a term's last token has the serial 0, and is no token.
+        return new Floor(requireReachable(below) + 2);
+    }
+
+    private static long requireReachable(final long token) {
+        if (token >= TokenFloors.UNREACHABLE - 2) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "no token floor is left for this journal; the copy of a restore drill cannot be made to serve,"
-                            + " so restore it again without --drill");
+                            + " so restore it again without --drill. If it is no such copy, the term steps are used up:"
+                            + " use a new seal key, and pass --floor with a token above all that were issued");
         }
-        // The number after a term's last token has the serial 0, and is no token.
-        return new Floor(below + 2);
+        return token;
     }
 }

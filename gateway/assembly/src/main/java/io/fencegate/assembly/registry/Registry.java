@@ -20,4 +20,9 @@ public interface Registry {
 
     /** Returns a token that is above all that the sequencer has issued, at any feature level. */
     long acquireToken(Duration wait);
+
+    /** Returns whether grants have seals. */
+    default boolean isSealed(final Duration wait) {
+        return false;
+    }
 }

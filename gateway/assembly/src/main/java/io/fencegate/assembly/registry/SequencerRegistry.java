@@ -122,6 +122,11 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         return call(registry -> registry.acquireToken(wait), wait);
     }
 
+    @Override
+    public boolean isSealed(final Duration wait) {
+        return call(registry -> registry.isSealed(wait), wait);
+    }
+
     /** Keeps the session alive. Call it several times a second between requests. */
     public void keepAlive() {
         if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {

@@ -9,18 +9,26 @@ import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalExtent;
 import io.fencegate.journal.JournalIdentity;
+import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.JournalTrimmedException;
+import io.fencegate.journal.Replay;
 import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.StoredCeiling;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.storage.PartitionFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.MutableLong;
 
 /**
  * What a stopped journal's files say about tokens. The journal may be missing. Methods throw the journal's exceptions if
@@ -142,6 +150,39 @@ public final class StoredJournal {
     /** Returns the highest token that the directory knows to have been issued, or 0. */
     long tokenIssued() {
         return Math.max(extent().fenceHighest(), checkIns().read().tokenKnown() - 1);
+    }
+
+    /** Returns when the last record was written, since the Unix epoch, or 0 if that is unknown. */
+    long lastRecordMs() {
+        final long position = extent().position();
+        if (position == 0) {
+            return 0;
+        }
+        final MutableLong writtenNs = new MutableLong();
+        try (JournalReader reader = Replay.of(journal)
+                .nameless()
+                .copy()
+                .positions(position, position)
+                .open()) {
+            reader.poll(record -> writtenNs.set(record.timestampNs()), Integer.MAX_VALUE);
+        } catch (final JournalCorruptException | JournalTrimmedException beforeTheCheckpoint) {
+            // Damage that does not stop a start must not stop a recovery either.
+            return 0;
+        }
+        return TimeUnit.NANOSECONDS.toMillis(writtenNs.get());
+    }
+
+    /**
+     * Returns whether an import would lose the floor that seals are bound to. Members know only the stored floor, which
+     * power loss raises above it.
+     */
+    public boolean wouldLoseBinding(final Floor given) {
+        final long declared = exists() ? JournalIdentity.declaredFloor(journal) : 0;
+        return BoundFloor.is(declared)
+                && given.token() <= declared
+                && JournalRole.of(journal).equals(JournalRole.SINGLE)
+                && (storedFloor() != declared
+                        || StoredCeiling.read(new JournalDirectory(journal)).token() != 0);
     }
 
     /** Returns the partition that the journal belongs to. */

@@ -138,7 +138,8 @@ public final class GatewayMembers {
         for (final int id : ids) {
             final Path aeronDirectory = memory.gatewayMember(directory, id);
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);
-            final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
+            final GatewayConfig gateway = Gateways.config(
+                            checks.withSequencer(configuration), directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
             final GatewayMember member =
                     components.add(launch(id, aeronDirectory, gateway, floor, placement, components));

@@ -2,6 +2,7 @@ package io.fencegate.assembly.role;
 
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
+import io.fencegate.assembly.config.ClientSettings;
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.DataDirectory;
@@ -284,7 +285,11 @@ public final class Gateways {
                 keys,
                 CredentialBook.NONE,
                 new GatewayScope(
-                        configuration.get(Settings.TOKENS_ISSUER), configuration.get(Settings.GATEWAY_PARTITION)));
+                        configuration.get(Settings.TOKENS_ISSUER),
+                        configuration.get(Settings.GATEWAY_PARTITION),
+                        !ClientSettings.withMembersAsEndpoints(configuration)
+                                .get(Settings.CLIENT_SEQUENCER_ENDPOINTS)
+                                .isEmpty()));
     }
 
     /** An Aeron exception in an agent means that the driver is lost. Any other is an internal error. */

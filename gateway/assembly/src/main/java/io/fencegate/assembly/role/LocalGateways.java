@@ -144,8 +144,8 @@ public final class LocalGateways {
                 ? sharedDriver
                 : Drivers.launch(configuration, gateway.directory(), components).aeronDirectoryName();
         final Floor floor = checks.beforeStart(configuration, gateway.directory(), List.of(), gateway.floor());
-        final Gateway launched =
-                Gateways.launch(configuration, gateway.directory(), driver, keys, floor, terminal, components);
+        final Gateway launched = Gateways.launch(
+                checks.withSequencer(configuration), gateway.directory(), driver, keys, floor, terminal, components);
         checks.onStarted(
                 configuration, gateway.directory(), OptionalInt.empty(), launched::position, launched::fenceHighest);
         Gateways.report(launched, configuration, keys.isPresent(), terminal);

@@ -9,6 +9,11 @@ import java.util.function.LongSupplier;
 
 /** Checks the gateways and members of this process against the sequencer's registry. Called on the main thread. */
 public interface ServerChecks {
+    /** Returns a gateway's settings with the sequencer that it checks in with, or with none. */
+    default Configuration withSequencer(final Configuration configuration) {
+        return configuration;
+    }
+
     /**
      * Checks a gateway's directory before it is opened.
      *

@@ -68,6 +68,10 @@ class ProtocolVectorsTest {
                 PAGE.number("retireMac"),
                 sealer.change(SealKey.Action.RETIRE, key.fingerprint(), PAGE.number("revision")));
         assertEquals(PAGE.number("mark"), Issuer.parse(PAGE.string("issuer")).mark());
+
+        sealer.bind((buffer, offset, length) -> PAGE.number("boundFloor"), false);
+        assertEquals(PAGE.number("boundSeal"), sealer.seal(token, clientId, name, 0, name.capacity()));
+        assertEquals(PAGE.number("fenceProof"), sealer.proof(token, clientId, name, 0, name.capacity()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fencegate.core.checkin;
 
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.core.registry.RegistryOutcome;
 import io.fencegate.core.registry.Report;
@@ -59,7 +60,8 @@ public final class CheckInRules {
         if (server.role() == Server.Role.SINGLE) {
             return journal;
         }
-        long floor = journal.floor();
+        // The sequencer must learn a bound floor from any member, or its seals would not verify.
+        long floor = BoundFloor.is(server.storedFloor()) ? server.storedFloor() : journal.floor();
         if (state.journalId() == journal.journalId() && state.floor() <= server.storedFloor()) {
             floor = Math.max(floor, state.floor());
         }

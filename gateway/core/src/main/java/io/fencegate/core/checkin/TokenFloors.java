@@ -49,8 +49,13 @@ public final class TokenFloors {
 
     /** Returns a token above those that were probably issued after the highest one that survives. */
     public static long estimateAbove(final long surviving) {
+        return estimateAbove(surviving, 0);
+    }
+
+    static long estimateAbove(final long surviving, final int stepsExtra) {
+        final int stepsWanted = STEPS_OF_ESTIMATE + stepsExtra;
         long token = stepAbove(surviving);
-        for (int steps = 1; steps < STEPS_OF_ESTIMATE && Token.term(token) <= TERM_OF_PRECAUTIONS_MAX; steps++) {
+        for (int steps = 1; steps < stepsWanted && Token.term(token) <= TERM_OF_PRECAUTIONS_MAX; steps++) {
             token = stepAbove(token);
         }
         return token;

@@ -80,7 +80,16 @@ public record Partition(int index, int count) {
         return count == 1 || indexOf(name, offset, length, count) == index;
     }
 
-    private static int indexOf(final DirectBuffer name, final int offset, final int length, final int count) {
+    /**
+     * Internal: routes an encoded name. Does not allocate.
+     *
+     * @param name the buffer containing the resource name
+     * @param offset of its first byte
+     * @param length in bytes
+     * @param count of partitions
+     * @return the index of the partition that has it
+     */
+    public static int indexOf(final DirectBuffer name, final int offset, final int length, final int count) {
         long hash = FNV_BASIS;
         for (int i = 0; i < length; i++) {
             hash = (hash ^ name.getByte(offset + i) & 0xFF) * FNV_PRIME;

@@ -35,6 +35,9 @@ public final class SealKey {
     /** A check-in, which only a server may send. */
     static final byte DOMAIN_CHECK_IN = 5;
 
+    /** A seal that opens a fence only in a journal with one token floor. */
+    static final byte DOMAIN_BOUND_SEAL = 6;
+
     /** Internal: a reloadable source of a server's keys. */
     @FunctionalInterface
     public interface Source {

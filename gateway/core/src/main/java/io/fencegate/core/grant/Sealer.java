@@ -16,6 +16,9 @@ import org.agrona.DirectBuffer;
  *   +--------+---------------+---------------+--------+
  *   | domain | fingerprint   | revision (LE) | action |              a change of keys
  *   +--------+---------------+---------------+--------+
+ *   +--------+---------------+---------------+
+ *   | domain | seal (LE)     | floor (LE)    |                       a seal that is bound to a floor
+ *   +--------+---------------+---------------+
  * </pre>
  *
  * <p>Several keys can be live during a rotation: the first signs, and all verify. Without a key every seal is 0 and
@@ -33,6 +36,23 @@ public final class Sealer {
 
     /** Replaced as a whole by {@link #rekey}. */
     private volatile SipHash[] macs;
+
+    private volatile Binding binding = (name, offset, length) -> 0;
+    private volatile boolean acceptsUnbound;
+
+    /** Internal: finds the token floor that a resource's seals are bound to. */
+    @FunctionalInterface
+    public interface Binding {
+        /**
+         * Looks up a resource without allocating.
+         *
+         * @param name the buffer containing the resource name
+         * @param offset the offset of the first byte
+         * @param length the length in bytes
+         * @return the floor, or 0 if its seals are not bound
+         */
+        long floorOf(DirectBuffer name, int offset, int length);
+    }
 
     private Sealer(final List<SealKey> keys) {
         macs = macs(keys);
@@ -76,6 +96,22 @@ public final class Sealer {
         macs = macs(keys);
     }
 
+    /**
+     * Internal: binds the seals from the next call on. Proofs are never bound.
+     *
+     * @param floors the floor of each resource
+     * @param isUnboundValid whether a seal that is bound to no floor verifies too
+     */
+    public void bind(final Binding floors, final boolean isUnboundValid) {
+        acceptsUnbound = isUnboundValid;
+        binding = floors;
+    }
+
+    /** {@return internal: the floors that seals are bound to} */
+    public Binding binding() {
+        return binding;
+    }
+
     /** {@return whether there is a key} */
     public boolean hasKey() {
         return macs.length > 0;
@@ -93,7 +129,12 @@ public final class Sealer {
      */
     public long seal(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
-        return macWithFirstKey(SealKey.DOMAIN_SEAL, token, clientId, name, offset, length);
+        final SipHash[] live = macs;
+        if (live.length == 0) {
+            return 0;
+        }
+        final long unbound = mac(live[0], SealKey.DOMAIN_SEAL, token, clientId, name, offset, length);
+        return bound(live[0], unbound, binding.floorOf(name, offset, length));
     }
 
     /**
@@ -108,7 +149,8 @@ public final class Sealer {
      */
     public long proof(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
-        return macWithFirstKey(SealKey.DOMAIN_PROOF, token, clientId, name, offset, length);
+        final SipHash[] live = macs;
+        return live.length == 0 ? 0 : mac(live[0], SealKey.DOMAIN_PROOF, token, clientId, name, offset, length);
     }
 
     /**
@@ -131,7 +173,9 @@ public final class Sealer {
             final int length) {
         final SipHash[] live = macs;
         for (int i = 0; i < live.length; i++) {
-            if (seal == mac(live[i], SealKey.DOMAIN_SEAL, token, clientId, name, offset, length)) {
+            final long unbound = mac(live[i], SealKey.DOMAIN_SEAL, token, clientId, name, offset, length);
+            if (seal == bound(live[i], unbound, binding.floorOf(name, offset, length))
+                    || acceptsUnbound && seal == unbound) {
                 return true;
             }
         }
@@ -227,15 +271,14 @@ public final class Sealer {
         return key.hash(input, input.length);
     }
 
-    private long macWithFirstKey(
-            final byte domain,
-            final long token,
-            final long clientId,
-            final DirectBuffer name,
-            final int offset,
-            final int length) {
-        final SipHash[] live = macs;
-        return live.length == 0 ? 0 : mac(live[0], domain, token, clientId, name, offset, length);
+    private long bound(final SipHash key, final long seal, final long floor) {
+        if (floor == 0) {
+            return seal;
+        }
+        message[0] = SealKey.DOMAIN_BOUND_SEAL;
+        putLong(TOKEN_OFFSET, seal);
+        putLong(CLIENT_ID_OFFSET, floor);
+        return key.hash(message, NAME_OFFSET);
     }
 
     private long mac(

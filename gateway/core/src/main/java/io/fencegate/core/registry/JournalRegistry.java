@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.agrona.DirectBuffer;
 
 /**
  * Records which journal serves each partition and how far it has got, so that a lost journal cannot pass for a new one,
@@ -25,6 +26,9 @@ public final class JournalRegistry {
     private boolean hasGaps;
     private boolean hasCheckIns;
     private boolean hasForgotten;
+
+    /** Spares most deployments a search at every grant. */
+    private boolean mayHaveBoundFloor;
 
     /** Returns the entries, by partition count and index. The caller must not modify the list. */
     public List<JournalEntry> entries() {
@@ -59,6 +63,23 @@ public final class JournalRegistry {
     /** Returns the progress of an entry, which may be null. */
     public Progress progressOf(final JournalEntry entry) {
         return entry == null ? Progress.NONE : progress.getOrDefault(entry.partition(), Progress.NONE);
+    }
+
+    /** Returns the {@link BoundFloor} of the journal that serves a name, or 0 if it has none. Does not allocate. */
+    public long boundFloorOf(final DirectBuffer name, final int offset, final int length) {
+        int count = 1;
+        int index = 0;
+        for (int i = 0; mayHaveBoundFloor && i < entries.size(); i++) {
+            final JournalEntry entry = entries.get(i);
+            if (entry.partition().count() != count) {
+                count = entry.partition().count();
+                index = Partition.indexOf(name, offset, length, count);
+            }
+            if (entry.partition().index() == index) {
+                return BoundFloor.is(entry.floor()) ? entry.floor() : 0;
+            }
+        }
+        return 0;
     }
 
     /** Returns at most {@code countMax} entries from an index on, which may be out of range. */
@@ -138,6 +159,7 @@ public final class JournalRegistry {
             throw new IllegalStateException("overlapping journals in the snapshot: partition=" + entry.partition());
         }
         entries.add(entry);
+        mayHaveBoundFloor |= BoundFloor.is(entry.floor());
     }
 
     /** Restores an entry's progress from a snapshot. */
@@ -209,6 +231,7 @@ public final class JournalRegistry {
     /** After a split, the other parts get entries too, so that none of them can pass for new. */
     private void replace(final JournalEntry known, final JournalEntry wanted) {
         entries.add(wanted);
+        mayHaveBoundFloor |= BoundFloor.is(wanted.floor());
         if (known != null) {
             final Progress before = progressOf(known);
             final Progress inherited = wanted.partition().equals(known.partition())

@@ -56,6 +56,7 @@ final class Replica implements AutoCloseable {
             final Runnable idle) {
         journal = seeding.open(snapshot.point().position(), this::newRecovery);
         fences.raiseFloor(journal.recovered().floor());
+        config.scope().bindSeals(agents.sealer(), fences.floor());
         checkScope();
         // Beside the journal, which may be replaced by a copy. The check above covers a journal that was copied or
         // imported.

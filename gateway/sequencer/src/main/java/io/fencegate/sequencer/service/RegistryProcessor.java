@@ -42,6 +42,7 @@ final class RegistryProcessor {
         this.features = features;
         this.tokens = tokens;
         this.responses = responses;
+        sealer.bind(registry::boundFloorOf, false);
     }
 
     JournalRegistry registry() {

@@ -56,7 +56,8 @@ final class OpenFlow {
             return Verdict.WRONG_ISSUER;
         }
         final boolean hasRoom = recorder.hasRoomForFence();
-        final Verdict verdict = fences.checkOpen(open, isSealed || issuer.isExternal(), hasRoom);
+        final Verdict verdict =
+                fences.checkOpen(open, isSealed || issuer.isExternal() || isBelowBoundFloor(open), hasRoom);
         if (verdict == Verdict.OPENED && !hasRoom && !senders.isNamed(fences.find(open), session.identity())) {
             // Once space is free again, the audit would blame the session's writes on the previous sender.
             return Verdict.STORAGE_FULL;
@@ -67,6 +68,15 @@ final class OpenFlow {
         final boolean replacesIdle =
                 verdict == Verdict.OPENED && reclaimer.hasSurplus() && fences.find(open) == FenceTable.NO_HANDLE;
         return verdict == Verdict.TABLE_FULL || replacesIdle ? makeRoom(open) : verdict;
+    }
+
+    /**
+     * Such a grant is refused as stale whatever its seal is: its holder must learn that it is fenced, or get the proof
+     * that heals a rebuilt sequencer.
+     */
+    private boolean isBelowBoundFloor(final OpenRequest open) {
+        return open.token() < fences.floor()
+                && sealer.binding().floorOf(open.nameBuffer(), open.nameOffset(), open.nameLength()) != 0;
     }
 
     private Verdict makeRoom(final OpenRequest open) {

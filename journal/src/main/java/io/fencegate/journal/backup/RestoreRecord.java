@@ -1,0 +1,50 @@
+package io.fencegate.journal.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/**
+ * Internal: the file {@code restored} beside a backup's manifest, with the highest token floor that a restore has set
+ * since the backup was made. Every backup of a series has its own, so any of them can be copied or deleted.
+ */
+public final class RestoreRecord {
+    static final String FILE_NAME = "restored";
+
+    private static final int LENGTH_MAX = 64;
+
+    private RestoreRecord() {}
+
+    /**
+     * Returns a backup's recorded floor, or 0 if it has none.
+     *
+     * @throws IOException if the record cannot be read, or is damaged
+     */
+    public static long read(final Path backup) throws IOException {
+        final Path file = backup.resolve(FILE_NAME);
+        if (Files.notExists(file)) {
+            return 0;
+        }
+        final String text = FileCopy.readStart(file, LENGTH_MAX);
+        final String digits = text.split(" ", 2)[0];
+        if (digits.isEmpty() || !text.equals(lineOf(digits))) {
+            throw new IOException("the record of earlier restores is damaged: file=" + file);
+        }
+        return Long.parseLong(digits);
+    }
+
+    /** Records a floor durably, unless the backup has a higher one. */
+    public static void raise(final Path backup, final long floor) throws IOException {
+        if (floor > read(backup)) {
+            FileCopy.writeAtomically(backup.resolve(FILE_NAME), lineOf(Long.toString(floor)));
+        }
+    }
+
+    private static String lineOf(final String digits) {
+        final CRC32C crc = new CRC32C();
+        crc.update(digits.getBytes(StandardCharsets.ISO_8859_1));
+        return digits + " crc=" + Long.toHexString(crc.getValue()) + "\n";
+    }
+}
