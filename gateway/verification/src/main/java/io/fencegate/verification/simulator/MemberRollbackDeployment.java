@@ -36,6 +36,9 @@ final class MemberRollbackDeployment implements Deployment {
     /** The current directories, while replaced ones are in their place. */
     private List<Volume> displaced = List.of();
 
+    /** Of member 0, or null. */
+    private Volume backup;
+
     private int refusalsMissing;
     private boolean isReplacing;
     private boolean isHealed;
@@ -84,6 +87,8 @@ final class MemberRollbackDeployment implements Deployment {
                     replaceCluster(site);
                 }
             }
+            case BACK_UP -> backup = sites.get(0).member().position() > 0 ? snapshot(sites.get(0)) : null;
+            case RESTORE_ALL -> restoreBackup();
             case RESURRECT -> resurrect();
             default -> replicated.inject(stimulus);
         }
@@ -145,13 +150,24 @@ final class MemberRollbackDeployment implements Deployment {
                 .orElseThrow());
     }
 
+    private void restoreBackup() {
+        if (isUndisturbed() && backup != null) {
+            final MemberSite first = sites.get(0);
+            first.stop();
+            first.use(backup, false);
+            backup = snapshot(first);
+            replaceCluster(first);
+        }
+    }
+
     private void replaceCluster(final MemberSite source) {
         record(FaultKind.CLUSTER_REPLACED, source);
         isReplacing = true;
         sites.forEach(MemberSite::stop);
         replaced = sites.stream().map(this::snapshot).toList();
         source.takeFloor(floor -> {
-            if (floor <= cluster.fenceAcknowledged()) {
+            // A restore without a sequencer may repeat its estimate. Then the earlier tickets are checked instead.
+            if (backup == null && floor <= cluster.fenceAcknowledged()) {
                 failure = "a new cluster's floor is not above an acknowledged fence: floor=" + floor;
             }
             cluster.startOver(source.member());

@@ -94,6 +94,8 @@ final class RollbackDeployment implements Deployment {
             }
             case RESURRECT -> resurrect();
             case RESTORE -> restore(random.once(20) ? null : snapshot);
+            case RESTORE_ALL ->
+                snapshot == null ? wanted : replace(wanted, snapshots.get(0).restored(), FaultKind.DIRECTORY_RESTORED);
             case DECLARE_INTACT -> declareIntact(siteOf(stimulus));
             default -> throw new IllegalStateException("kind=" + stimulus.kind());
         };

@@ -265,6 +265,7 @@ public final class Simulation {
             case LOSE_SUFFIX -> cluster.loseSuffix((int) amount);
             case AMNESIA -> cluster.forgetAll();
             case REBUILD_SEQUENCER -> rebuildSequencer();
+            case RESTORE_ALL -> restoreAll(stimulus);
             case SAVE_SEQUENCER -> cluster.saveVolumes();
             case ROLL_BACK_SEQUENCER -> cluster.rollBack();
             case HAND_OVER -> handOver(client, resource);
@@ -285,6 +286,13 @@ public final class Simulation {
             case FOLLOW -> client.follow(resource);
             case READ_FROM -> client.readFromAnyOffset(resource);
             default -> gateway.inject(stimulus);
+        }
+    }
+
+    private void restoreAll(final Stimulus stimulus) {
+        if (gateway.maySequencerBeLost()) {
+            cluster.forgetAll();
+            gateway.inject(stimulus);
         }
     }
 

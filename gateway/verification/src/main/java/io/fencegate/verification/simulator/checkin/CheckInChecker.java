@@ -41,6 +41,7 @@ public final class CheckInChecker {
     private final Scheduler scheduler;
     private final FaultCounters counters;
     private final FenceChecker fences;
+    private final EarlierTickets tickets;
     private final List<Run> runs = new ArrayList<>();
     private boolean hasDirectoryFaults;
     private String violation;
@@ -85,6 +86,11 @@ public final class CheckInChecker {
         this.scheduler = scheduler;
         this.counters = counters;
         fences = new FenceChecker(counters, findings);
+        tickets = new EarlierTickets(findings);
+    }
+
+    EarlierTickets tickets() {
+        return tickets;
     }
 
     /** {@return a description of the first violation of another property than S3, or null} */

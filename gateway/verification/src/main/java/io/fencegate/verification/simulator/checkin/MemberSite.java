@@ -3,10 +3,10 @@ package io.fencegate.verification.simulator.checkin;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
-import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
@@ -142,7 +142,7 @@ public final class MemberSite {
         client.start();
         client.takeFloor(
                 server().journal(),
-                standing -> TokenFloors.below(standing, Math.max(member.fenceHighest(), state.tokenKnown() - 1), floor),
+                new FloorEvidence(Math.max(member.fenceHighest(), state.tokenKnown() - 1), floor, 0, 0),
                 (standing, token) -> then.accept(token));
     }
 
@@ -187,6 +187,7 @@ public final class MemberSite {
     }
 
     private void report() {
+        context.checker().tickets().overhear(member.overheard());
         if (session.isDue(client.nowMs(), member.position())) {
             exchange(hasResponse -> client.retry(this::report));
         } else {
@@ -263,6 +264,8 @@ public final class MemberSite {
                 context.checker().report("a member votes with an outdated log: member=" + member.id());
             }
             role = Server.Role.MEMBER;
+            SiteContext.SCOPE.bindSeals(member.sealer(), floor);
+            context.checker().tickets().check(floor, member.sealer());
             newSession();
             report();
         }

@@ -5,6 +5,8 @@ import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.core.checkin.FloorEvidence;
+import io.fencegate.core.checkin.FloorPlan;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.CheckInMac;
 import io.fencegate.core.registry.CheckIn;
@@ -19,7 +21,6 @@ import io.fencegate.verification.simulator.sequencer.Egress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
-import java.util.function.ToLongFunction;
 
 /** A site's client of the sequencer, which makes one call at a time. A kill ends the call without a result. One thread. */
 final class RegistryClient extends Actor {
@@ -46,19 +47,21 @@ final class RegistryClient extends Actor {
         call(LeaseCommand.checkIn(clientId, engine.requestIds().next(), request, CheckInMac.of(sealer, request)), then);
     }
 
-    /** Has the sequencer issue a token above {@code below}, and passes it on with the response to the first look. */
-    void takeFloor(
-            final JournalEntry journal, final ToLongFunction<Standing> below, final ObjLongConsumer<Standing> then) {
+    /** Gets a new token floor, and passes it on with the response to the first look. */
+    void takeFloor(final JournalEntry journal, final FloorEvidence evidence, final ObjLongConsumer<Standing> then) {
         checkIn(CheckIn.look(journal), standing -> {
             if (standing == null) {
-                retry(() -> takeFloor(journal, below, then));
+                retry(() -> takeFloor(journal, evidence, then));
                 return;
             }
-            checkIn(CheckIn.floor(journal, below.applyAsLong(standing)), issued -> {
+            final FloorPlan plan = FloorPlan.of(standing, evidence, sealer.hasKey(), random.bits());
+            checkIn(CheckIn.floor(journal, plan.raise()), issued -> {
                 if (issued == null) {
-                    retry(() -> takeFloor(journal, below, then));
+                    retry(() -> takeFloor(journal, evidence, then));
                 } else {
-                    then.accept(standing, issued.token());
+                    final long floor = plan.bound() != 0 ? plan.bound() : Math.max(issued.token(), plan.below() + 2);
+                    context.checker().tickets().onFloor(standing, floor);
+                    then.accept(standing, floor);
                 }
             });
         });

@@ -3,9 +3,9 @@ package io.fencegate.verification.simulator.checkin;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
 import io.fencegate.core.checkin.CheckInState;
+import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Server;
-import io.fencegate.core.checkin.TokenFloors;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
@@ -163,21 +163,10 @@ public final class Site {
 
     private void takeFloor() {
         final CheckInChecker.Call call = context.checker().onRequest(run, CheckIn.look(entry()), summary());
-        client.checkIn(call.request(), standing -> {
-            if (standing == null) {
-                client.retry(this::takeFloor);
-                return;
-            }
-            final long surviving = Math.max(summary().fenceHighest(), directory.state.tokenKnown() - 1);
-            final long raise = TokenFloors.below(standing, surviving, summary().floor());
-            client.checkIn(CheckIn.floor(entry(), raise), issued -> {
-                if (issued == null) {
-                    client.retry(this::takeFloor);
-                } else {
-                    context.checker().onFloor(call, standing, issued.token());
-                    storeFloor(issued.token());
-                }
-            });
+        final long surviving = Math.max(summary().fenceHighest(), directory.state.tokenKnown() - 1);
+        client.takeFloor(entry(), new FloorEvidence(surviving, summary().floor(), 0, 0), (standing, floor) -> {
+            context.checker().onFloor(call, standing, floor);
+            storeFloor(floor);
         });
     }
 
@@ -242,6 +231,8 @@ public final class Site {
         context.checker().onServing(run);
         isServing = true;
         gateway.serve();
+        SiteContext.SCOPE.bindSeals(gateway.sealer(), directory.floor);
+        context.checker().tickets().check(directory.floor, gateway.sealer());
         newSession();
         report();
     }
@@ -336,6 +327,7 @@ public final class Site {
         @Override
         public void onOpened(final String resource, final long token) {
             context.checker().onOpened(directory, resource, token);
+            context.checker().tickets().overhear(gateway.overheard());
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.fencegate.verification.simulator.checkin;
 
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.environment.Actor;
 import io.fencegate.verification.simulator.environment.FaultCounters;
@@ -27,4 +30,7 @@ public record SiteContext(
         RunSettings settings,
         CheckInChecker checker,
         FaultCounters counters,
-        History history) {}
+        History history) {
+    /** The scope of every site's gateway. */
+    static final GatewayScope SCOPE = new GatewayScope(IssuerRule.SEQUENCER, Partition.WHOLE, true);
+}

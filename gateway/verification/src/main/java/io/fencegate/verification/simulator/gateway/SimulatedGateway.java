@@ -141,6 +141,11 @@ public final class SimulatedGateway extends Actor {
         return new JournalSummary(journal.position(), floor, fences.fenceHighest(), tokensLeast);
     }
 
+    /** {@return what verifies seals while it serves} */
+    public Sealer sealer() {
+        return sealer;
+    }
+
     /** Somebody copies its directory. */
     public void backUp() {
         backup = disk.copy();

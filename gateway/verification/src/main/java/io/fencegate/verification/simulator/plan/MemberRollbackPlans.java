@@ -19,6 +19,9 @@ final class MemberRollbackPlans {
     private static final long END_NS = 24 * SECOND_NS;
     private static final int FAULT_PERCENT = 30;
 
+    /** These seeds lose everything twice, and restore the same backup. */
+    private static final int RESTORES_SEED_INTERVAL = 5;
+
     private static final List<StimulusKind> FAULTS = List.of(
             StimulusKind.KILL_GATEWAY,
             StimulusKind.KILL_GATEWAY_MIDWAY,
@@ -51,6 +54,18 @@ final class MemberRollbackPlans {
                 stimuli.add(draw(kind, random.between(0, END_NS), random));
             }
         }
+        if (seed % RESTORES_SEED_INTERVAL == 0) {
+            stimuli.add(draw(StimulusKind.BACK_UP, random.between(3 * SECOND_NS, 5 * SECOND_NS), random));
+            stimuli.add(draw(StimulusKind.RESTORE_ALL, random.between(5 * SECOND_NS, 8 * SECOND_NS), random));
+            stimuli.add(draw(StimulusKind.RESTORE_ALL, random.between(18 * SECOND_NS, END_NS), random));
+        } else {
+            addRollback(random, stimuli);
+        }
+        stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
+        return new Plan(seed, settings, List.copyOf(stimuli));
+    }
+
+    private static void addRollback(final SeededRandom random, final List<Stimulus> stimuli) {
         final StimulusKind rollback = random.pick(ROLLBACKS);
         stimuli.add(draw(rollback, random.between(4 * SECOND_NS, 10 * SECOND_NS), random));
         if (rollback != StimulusKind.ROLL_BACK_MEMBER) {
@@ -59,8 +74,6 @@ final class MemberRollbackPlans {
         if (random.once(60)) {
             addRebuild(random.between(2 * SECOND_NS, END_NS - 4 * SECOND_NS), random, stimuli);
         }
-        stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
-        return new Plan(seed, settings, List.copyOf(stimuli));
     }
 
     /** A paused holder does not learn that the new sequencer lacks its lease, which the others ask for. */

@@ -152,7 +152,7 @@ public record Plan(long seed, RunSettings settings, List<Stimulus> stimuli) {
 
     /** {@return whether two hosts may serve, or one may serve an older state of the journal} */
     public boolean hasRollbacks() {
-        return EnumSet.range(StimulusKind.ROLL_BACK, StimulusKind.DECLARE_INTACT).stream()
+        return EnumSet.range(StimulusKind.ROLL_BACK, StimulusKind.RESTORE_ALL).stream()
                 .anyMatch(this::has);
     }
 

@@ -17,6 +17,7 @@ final class RollbackPlans {
     private static final int SEQUENCER_LOSS_PERCENT = 20;
     private static final int SEQUEL_PERCENT = 35;
     private static final int ROLLBACKS_PERCENT = 80;
+    private static final int REPEATED_RESTORE_PERCENT = 15;
 
     /** These alone must never get a journal refused. */
     private static final List<StimulusKind> CRASHES = List.of(
@@ -69,6 +70,11 @@ final class RollbackPlans {
         }
         for (long i = random.once(ROLLBACKS_PERCENT) ? random.between(1, 4) : 0; i > 0; i--) {
             addRollback(random.pick(ROLLBACKS), random.between(endNs / 5, endNs), random, stimuli);
+        }
+        if (random.once(REPEATED_RESTORE_PERCENT)) {
+            stimuli.add(draw(StimulusKind.RESTORE_ALL, endNs * 2 / 5, random));
+            stimuli.add(draw(StimulusKind.RESTORE_ALL, endNs * 4 / 5, random));
+            stimuli.add(draw(StimulusKind.RESTORE, endNs, random));
         }
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));

@@ -138,7 +138,9 @@ public enum StimulusKind {
     /** A backup, or an empty journal, is restored on either host. A member's journal starts a new cluster. */
     RESTORE(false, 0),
     /** A gateway is restarted with {@code --floor 0}. */
-    DECLARE_INTACT(false, 0);
+    DECLARE_INTACT(false, 0),
+    /** The sequencer and the journal are lost, and the first backup is restored from a read-only copy. */
+    RESTORE_ALL(false, 0);
 
     private final boolean isFault;
     private final int weight;

@@ -150,6 +150,10 @@ final class MemberService implements AutoCloseable {
         stalledUntilNs = context.scheduler().nowNs() + durationNs;
     }
 
+    Sealer sealer() {
+        return sealer;
+    }
+
     void lookForKeys() {
         sealer.rekey(context.gateway().keys().read());
     }

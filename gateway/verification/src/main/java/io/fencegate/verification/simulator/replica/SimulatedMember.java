@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.core.grant.Sealer;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.replica.log.ReplicaSnapshot;
@@ -194,6 +195,11 @@ public final class SimulatedMember extends Actor {
     /** Reads the whole journal. @param handler of each record */
     public void readJournal(final RecordHandler handler) {
         disk.journal().read(SimulatedJournal.START.position(), disk.journal().position(), handler);
+    }
+
+    /** {@return what verifies seals while it has its data} */
+    public Sealer sealer() {
+        return service.sealer();
     }
 
     @Override
