@@ -32,6 +32,7 @@ class EpsilonBenchmarkTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void aGatewayProcessTakesWritesAndTellsOfItsHeap() throws Exception {
         final Measure row =
                 new EpsilonBenchmark(DiskSpace.ofSystem(), 500).run(run()).get(0);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 class MemberAllocationBenchmarkTest {
     @Test
+    @Tag("full")
     void reportsTheLeaderAndTheFollowersForEachWindow(@TempDir final Path directory) throws Exception {
         final List<Measure> rows = new MemberAllocationBenchmark()
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));

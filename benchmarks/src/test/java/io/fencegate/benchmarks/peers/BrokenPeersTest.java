@@ -61,6 +61,7 @@ class BrokenPeersTest {
     }
 
     @Test
+    @Tag("full")
     void aLockThatRepeatsANumberFailsAndItsWritesStand() throws Exception {
         final List<Measure> rows = rows(system("repeating", FakePeer.Repeating.class, LOCK));
         assertEquals(4, rows.size(), rows::toString);

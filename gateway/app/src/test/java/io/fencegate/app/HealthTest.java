@@ -163,6 +163,7 @@ class HealthTest {
     }
 
     @Test
+    @Tag("full")
     void prometheusFiresAnAlertWhenAHolderIsFenced() throws Exception {
         assumeTrue(Files.isExecutable(Prometheus.PROGRAM), "SKIPPED: there is no Prometheus on this machine");
         try (Spawned up = start("up", "--nodes", "1");

@@ -88,6 +88,7 @@ class MinimumHoldUpgradeTest {
     }
 
     @Test
+    @Tag("full")
     void aRevokeDuringTheWaitForTheMinimumLeavesTheProgramsExitCode() throws Exception {
         try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "30s")) {
             assertEquals("ran", lock.line(), lock.err());

@@ -104,6 +104,7 @@ class PartitionsTest {
     }
 
     @Test
+    @Tag("full")
     void replicatedPartitionsKeepTheirOwnNames() throws Exception {
         try (Spawned up = up("system", "--partitions", "2", "--gateways", "3");
                 FencegateConnection gate =

@@ -160,6 +160,7 @@ class RecoveryAdviceTest {
     }
 
     @Test
+    @Tag("full")
     void upRefusesAPartitionThatWasRolledBackAndReplacesOnlyThat() throws Exception {
         final String options = " --nodes 1 --partitions 2";
         final String partition = "d/partition" + Partition.indexOf("orders", 2);

@@ -32,6 +32,7 @@ class ReplicatedGatewayTest {
     private Path directory;
 
     @Test
+    @Tag("full")
     void theDemoSurvivesTheLossOfTheLeader() throws Exception {
         try (Spawned demo = Spawned.start(directory, "demo", "--replicated")) {
             final List<String> lines = new ArrayList<>();
@@ -90,6 +91,7 @@ class ReplicatedGatewayTest {
 
     /** Both recoveries start from the same cleanly stopped cluster, which is costly to create. */
     @Test
+    @Tag("full")
     void aDamagedRaftDirectoryIsRebuiltAndABackupStartsANewClusterThatRefusesOldTickets() throws Exception {
         final Path system = directory.resolve("system");
         final Path restored = directory.resolve("restored");

@@ -104,6 +104,7 @@ class ResizeTest {
 
     @ParameterizedTest
     @CsvSource({"0/1, 0/2, 1/2", "0/2, 0/1, 0/1"})
+    @Tag("full")
     void membersKeepTheirNumberAndPartition(final String own, final String other, final String added) throws Exception {
         ready(startNodes(0, 1, 1));
         final List<Spawned> members = ready(startMembers(0, 3, members(3) + partition(own)));
@@ -131,6 +132,7 @@ class ResizeTest {
 
     @ParameterizedTest
     @CsvSource({"0/1, 0/2, 1/2", "0/2, 0/1, 0/1"})
+    @Tag("full")
     void aSingleGatewayStaysSingleAndKeepsItsPartition(final String own, final String other, final String added)
             throws Exception {
         ready(startNodes(0, 1, 1));

@@ -62,6 +62,7 @@ class ShortLivedNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
+    @Tag("full")
     void everyStaleTicketStaysRefusedAndLongLivedHoldersGoOn(final String gateways) throws Exception {
         final String[] settings = {
             "--gateways", gateways, "--set", "tokens.issuer=etcd", "--set", "fences.capacity=" + CAPACITY
@@ -100,6 +101,7 @@ class ShortLivedNamesTest {
     }
 
     @Test
+    @Tag("full")
     void aStreamForEachOrderNeedsNoSettingUpToAMillion() throws Exception {
         final String[] settings = {
             "--set", "tokens.issuer=etcd", "--set", "fences.capacity=" + (STREAMS > 1 << 20 ? STREAMS : "")

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class DeadLeaderSessionTest {
     @Test
+    @Tag("full")
     void aNewLeaderClosesTheSessionOfItsPredecessor(@TempDir final Path directory) {
         try (TestNetwork network = TestNetwork.open();
                 GatewayTestCluster cluster =

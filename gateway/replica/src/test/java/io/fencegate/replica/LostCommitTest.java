@@ -66,6 +66,7 @@ class LostCommitTest {
     }
 
     @Test
+    @Tag("full")
     void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
         final int leader = loseACommit(member -> network.mute(cluster.aeronDirectory(member)));
         network.unmute();
@@ -75,6 +76,7 @@ class LostCommitTest {
     }
 
     @Test
+    @Tag("full")
     void aRecordThatNobodyRepeatsIsRemovedInAnIdleCluster() {
         final int oldLeader = stopLeaderWithAnUnreplicatedTail();
         final int leader = cluster.leader();

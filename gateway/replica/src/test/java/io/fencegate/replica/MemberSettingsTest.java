@@ -80,6 +80,7 @@ class MemberSettingsTest {
     }
 
     @Test
+    @Tag("full")
     void aWipedMemberCopiesAJournalThatRetentionHasTrimmed() {
         start(config -> withJournal(
                 config, config.gateway().journal().withRetained(2L * SEGMENT_LENGTH, JournalConfig.RETAINED_NS_ALL)));

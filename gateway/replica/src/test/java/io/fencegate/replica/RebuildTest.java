@@ -188,6 +188,7 @@ class RebuildTest {
     }
 
     @Test
+    @Tag("full")
     void journalsThatWereAllSetAsideAreTakenBackIfTheyVerify() throws IOException {
         cluster.stopAll();
         for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
@@ -245,6 +246,7 @@ class RebuildTest {
     }
 
     @Test
+    @Tag("full")
     void aMemberIsReplacedEvenIfEveryPeerHasDamageBeforeItsCheckpoint() throws IOException {
         cluster.awaitEqualPositions();
         final int member = stopCurrentFollower();

@@ -27,6 +27,7 @@ class ReclaimFailoverTest {
     private final List<Boolean> deletions = new ArrayList<>();
 
     @Test
+    @Tag("full")
     void idleHoldersAndFollowersMoveToTheNewLeader(@TempDir final Path directory) {
         try (GatewayTestCluster cluster = GatewayTestCluster.started(
                         directory, config -> config.withGateway(config.gateway().withFences(THREE_FENCES)));

@@ -65,6 +65,7 @@ class StaleLeaderTest {
     }
 
     @Test
+    @Tag("full")
     void aWinnerWhoseOnlyVoterRefusesItStartsAnotherElection() throws IOException {
         write("first");
         stopAllButMemberZero();

@@ -23,6 +23,7 @@ class IncidentPageIT {
 
     @Test
     @Timeout(600)
+    @Tag("full")
     void everyStepPrintsWhatThePageSays() throws Exception {
         final Path desk = Files.createDirectories(directory.resolve("desk"));
         final Page page = Page.read(Packages.root().resolve("gateway/app/src/test/resources/incident.md"));

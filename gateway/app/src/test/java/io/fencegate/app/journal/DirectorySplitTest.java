@@ -47,6 +47,7 @@ class DirectorySplitTest {
     }
 
     @Test
+    @Tag("full")
     void aSplitThatIsKilledAtAnyStepCanBeRepeated() throws IOException {
         final List<String> steps = new ArrayList<>();
         split(twoPartitions("whole"), 4, 0, steps::add);

@@ -216,6 +216,7 @@ class FencegateLockProviderTest {
     }
 
     @Test
+    @Tag("full")
     void anOutageIsAnErrorAndNotASkippedTick() {
         try (EmbeddedFencegate stopped = EmbeddedFencegate.start();
                 FencegateConnection gate = FencegateConnection.connect(stopped.url() + "&timeout=3s")) {

@@ -35,6 +35,7 @@ class CapacityTest {
     private static final int LOCKS_MAX = 65_536;
 
     @Test
+    @Tag("full")
     void holdsAndQueuesForThousandsOfLocksAndRefusesPastItsLimit() throws Exception {
         try (EmbeddedFencegate kit = EmbeddedFencegate.start()) {
             holdAndQueue(kit, 3_000, 1_000, Duration.ofHours(1), kit::restartSequencer);

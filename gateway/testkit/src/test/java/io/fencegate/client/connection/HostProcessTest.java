@@ -60,6 +60,7 @@ class HostProcessTest {
     }
 
     @Test
+    @Tag("full")
     void connectWaitsForANameToResolve(final EmbeddedFencegate kit) throws Exception {
         final Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
         run(

@@ -113,6 +113,7 @@ class SingleWriteTest {
     }
 
     @Test
+    @Tag("full")
     void itDoesNotWaitForTheCallersOwnLock() throws InterruptedException {
         try (HeldLock held = gate.lock("own").acquire()) {
             assertThrows(IllegalStateException.class, () -> gate.mutex("own").write(bytes("a")));

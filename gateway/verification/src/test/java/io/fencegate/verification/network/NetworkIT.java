@@ -22,18 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @ExtendWith(SharedClassData.class)
 class NetworkIT {
-    private static final List<String> SHORT_FORM = List.of(
-            "kill/leader",
-            "clock-step/gateway/leader",
-            "minority-partition/gateway/leader",
-            "split/gateway",
-            "packet-loss/gateway/leader",
-            "wipe/gateway/follower");
+    private static final List<String> SHORT_FORM =
+            List.of("kill/leader", "minority-partition/gateway/leader", "packet-loss/gateway/leader");
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noAcknowledgedWriteIsLostAndTheJournalsAgree() {
-        final List<String> only = TestForm.IS_FULL ? List.of("gateway/leader", "kill") : SHORT_FORM;
+        final List<String> only =
+                TestForm.IS_FULL ? List.of("gateway/leader", "kill", "wipe/gateway/follower") : SHORT_FORM;
         final List<Fault> faults = Fault.matching(only);
         final String obstacle = NetworkCommand.obstacle(faults, false, false);
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.verification.SharedClassData;
-import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class WireGuardIT {
     @Test
     @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    @Tag("full")
     void theClustersServeThroughTunnelsWithoutFragments() {
         final String obstacle = NetworkCommand.obstacle(List.of(), true, false);
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
@@ -31,7 +31,7 @@ class WireGuardIT {
                 "--seed=1",
                 "--wireguard",
                 "--short-run",
-                "--only=split/gateway" + (TestForm.IS_FULL ? ",packet-loss,slow-link,wipe/leader" : ""));
+                "--only=split/gateway,packet-loss,slow-link,wipe/leader");
 
         assertEquals(0, run.exitCode(), run::toString);
         assertTrue(run.out().contains(" network=wireguard "), run::toString);
