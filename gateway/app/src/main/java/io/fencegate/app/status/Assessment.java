@@ -17,11 +17,14 @@ final class Assessment {
     /** The default timeout of clients. */
     private static final long STALLED_COMMIT_MS = 10_000;
 
+    /** With less free space, a node stops at its next election or snapshot, because Aeron's archive records neither. */
+    private static final long FREE_BYTES_MIN = 128 << 20;
+
     private final List<Server> servers;
     private final Map<String, List<Server>> clusters;
     private final List<String> outages = new ArrayList<>();
     private final List<String> weaknesses = new ArrayList<>();
-    private final List<String> delays = new ArrayList<>();
+    private final List<String> impairments = new ArrayList<>();
 
     /** The state of a deployment. */
     enum State {
@@ -39,8 +42,8 @@ final class Assessment {
                 .filter(server -> !server.role().equals(Server.PROXY))
                 .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         clusters.forEach(this::assess);
-        clusters.forEach(this::assessDelays);
-        weaknesses.addAll(delays);
+        clusters.forEach(this::assessDisksAndCommits);
+        weaknesses.addAll(impairments);
         if (haveDifferentSecrets()) {
             weaknesses.add("the hosts have different secret files; copy the current one to all");
         }
@@ -60,7 +63,7 @@ final class Assessment {
         }
         final boolean areAllReady = servers.stream()
                 .allMatch(server -> server.role().equals(Server.PROXY) ? server.isReady() : counts(server));
-        return areAllReady && delays.isEmpty() && hasGateway() && !haveDifferentSecrets()
+        return areAllReady && impairments.isEmpty() && hasGateway() && !haveDifferentSecrets()
                 ? State.HEALTHY
                 : State.DEGRADED;
     }
@@ -144,15 +147,19 @@ final class Assessment {
         }
     }
 
-    private void assessDelays(final String cluster, final List<Server> members) {
+    private void assessDisksAndCommits(final String cluster, final List<Server> members) {
         members.stream()
                 .filter(Server::hasSlowDisk)
-                .forEach(slow -> delays.add(slow.address() + " has a slow disk: syncMs=" + slow.syncMs()));
+                .forEach(slow -> impairments.add(slow.address() + " has a slow disk: syncMs=" + slow.syncMs()));
+        members.stream()
+                .filter(member ->
+                        members.size() > 1 && member.number("diskFreeBytes").orElse(FREE_BYTES_MIN) < FREE_BYTES_MIN)
+                .forEach(full -> impairments.add(full.address() + " has too little disk space for an election"));
         final long pendingMs = leaderOf(cluster).map(Server::commitPendingMs).orElse(0L);
         if (pendingMs >= STALLED_COMMIT_MS) {
             outages.add(cluster + " does not commit: pendingMs=" + pendingMs);
         } else if (pendingMs >= SLOW_COMMIT_MS) {
-            delays.add(cluster + " commits slowly: pendingMs=" + pendingMs);
+            impairments.add(cluster + " commits slowly: pendingMs=" + pendingMs);
         }
     }
 

@@ -84,13 +84,19 @@ class AssessmentTest {
         "0, syncNs,          1000,  DEGRADED,    a:0 has a slow disk: syncMs=1000",
         "1, syncNs,          9000,  DEGRADED,    b:1 has a slow disk: syncMs=9000",
         "0, syncNs,          9000,  UNAVAILABLE, a:0 has a slow disk: syncMs=9000",
+        "1, diskFreeBytes,   100,   DEGRADED,    b:1 has too little disk space for an election",
+        "1, diskFreeBytes,   135,   HEALTHY,     ''",
         "0, commitPendingNs, 1000,  DEGRADED,    the gateway of partition 0 commits slowly: pendingMs=1000",
         "0, commitPendingNs, 10000, UNAVAILABLE, the gateway of partition 0 does not commit: pendingMs=10000"
     })
     void healthyMeansThatAWriteWouldCommitNow(
-            final int node, final String field, final long ms, final Assessment.State state, final String lastReason) {
+            final int node,
+            final String field,
+            final long millions,
+            final Assessment.State state,
+            final String lastReason) {
         final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
-        servers.get(node).fields().put(field, ms + "000000");
+        servers.get(node).fields().put(field, millions + "000000");
 
         final Assessment assessment = new Assessment(servers);
 
