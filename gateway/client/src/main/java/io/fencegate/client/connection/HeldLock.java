@@ -80,7 +80,21 @@ public final class HeldLock implements AutoCloseable {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
      */
     public boolean isConfirmed() {
-        return isHeld() && (Issuer.isMark(tenure.grant().seal()) || queries.isLive(tenure.grant()));
+        return isHeld() && isLiveAtSource();
+    }
+
+    boolean isLiveAtSource() {
+        return Issuer.isMark(tenure.grant().seal()) || queries.isLive(tenure.grant());
+    }
+
+    /**
+     * Keeps the lease until the result is closed, even if the lock is released earlier. Fenced SQL transactions call
+     * this themselves. It has no effect on a lock that is already lost or released.
+     *
+     * @return the lease, which this thread retains
+     */
+    public RetainedLease retain() {
+        return new RetainedLease(this);
     }
 
     /**
@@ -307,7 +321,7 @@ public final class HeldLock implements AutoCloseable {
     /**
      * Gives up this hold. The last hold waits for pending writes and releases the lease; if the sequencer does not
      * respond in time, the release continues in the background. It does not wait for the end of a minimum hold time.
-     * A second call does nothing.
+     * A lease that is {@linkplain #retain() retained} is released later. A second call does nothing.
      *
      * <p>After the release, the last hold throws the failure of a write that the application has not seen: neither from
      * an earlier call, nor from the write's future or a stage that depends on it. A handler such as {@code

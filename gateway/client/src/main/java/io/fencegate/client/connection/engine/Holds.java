@@ -2,6 +2,8 @@ package io.fencegate.client.connection.engine;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The open holds of one tenure, and the threads that may use them. Guarded by the loop's mutex, except where noted.
@@ -31,12 +33,15 @@ public final class Holds {
 
     private static final Hold CLOSED = new Hold(false);
 
-    private final Thread owner;
-    private final Thread acquirer;
+    private volatile Thread owner;
+    private Thread acquirer;
     private Hold latest;
     private volatile int count;
     private volatile Hold handedOver;
     private Reference<Object> handles;
+
+    /** The threads that keep the lease beyond its last hold, once for each request. Null until the first. */
+    private volatile List<Thread> retainers;
 
     /**
      * {@code owner} is null for a lock that is not tied to a thread, and so has only one hold. {@code acquirer} is null
@@ -61,6 +66,39 @@ public final class Holds {
         hold.enclosing = latest;
         latest = hold;
         count++;
+    }
+
+    /** Adds the first hold again, for an acquire that may differ from the earlier one in its thread and its kind. */
+    void restart(final Thread newOwner, final Thread newAcquirer) {
+        owner = newOwner;
+        acquirer = newAcquirer;
+        handles = null;
+        add();
+    }
+
+    void retain(final Thread thread) {
+        if (retainers == null) {
+            retainers = new CopyOnWriteArrayList<>();
+        }
+        retainers.add(thread);
+    }
+
+    boolean stopRetaining(final Thread thread) {
+        return retainers != null && retainers.remove(thread);
+    }
+
+    /** Returns whether a thread has ended while it retained the lease. */
+    boolean removeEndedRetainers() {
+        return retainers != null && retainers.removeIf(thread -> !thread.isAlive());
+    }
+
+    boolean isRetainedBy(final Thread thread) {
+        return retainers != null && retainers.contains(thread);
+    }
+
+    /** Whether a thread retains the lease, or a hold is open. Needs no mutex. */
+    boolean needsLease() {
+        return retainers != null && !retainers.isEmpty() || count > 0;
     }
 
     /** Returns a closed hold if none is open. */

@@ -468,7 +468,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     @Override
     boolean outlivesClose() {
-        return super.outlivesClose() || isJobRunning() && !isLost();
+        return super.outlivesClose() || isJobRunning() && !isLost() || waiter.request.isJob() && isOnlyRetained();
     }
 
     @Override

@@ -70,6 +70,9 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             }
             displace();
         }
+        if (tenure != null && tenure.tryResume(waiter, Thread.currentThread())) {
+            return;
+        }
         if (isTaken() || firstWaiter() != null) {
             waiter.isQueued = true;
         }
@@ -127,7 +130,7 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     }
 
     boolean isHeld() {
-        return isOwned() && !tenure.isLost();
+        return isOwned() && !tenure.isLost() || isOnlyRetained();
     }
 
     Tenure ownedBy(final Thread thread) {
@@ -139,9 +142,13 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
         return tenure != null && tenure.holdCount() > 0 && !isDisplaced;
     }
 
+    private boolean isOnlyRetained() {
+        return tenure != null && tenure.isOnlyRetained();
+    }
+
     /** Until its release, the sequencer would grant this client its own lease again. */
     private boolean isTaken() {
-        return isOwned() || tenure != null && tenure.isWithinMinimum();
+        return isOwned() || isOnlyRetained() || tenure != null && tenure.isWithinMinimum();
     }
 
     /** Frees the name from a lost tenure whose holder may never unlock it. */
@@ -153,8 +160,11 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     /** Advances the tenure, and starts the next one when it is done. Returns whether there was progress. */
     boolean work(final long nowNs) {
         boolean hasProgress = tenure != null && tenure.work(nowNs);
-        if (isOwned()) {
+        if (isOwned() || isOnlyRetained()) {
             superviseHolder(nowNs);
+        }
+        if (isOnlyRetained() && hasWaiter()) {
+            resumeWaitingRetainer();
         }
         final Waiter next = nextWaiter(nowNs);
         if (tenure != null && !tenure.isDone()) {
@@ -177,6 +187,13 @@ final class LockSlot extends WakeupScheduler.Entry implements Runnable {
             run();
         }
         return hasProgress;
+    }
+
+    /** A thread that retains the lease may have queued before another thread gave up the last hold. */
+    private void resumeWaitingRetainer() {
+        if (!tenure.tryResume(first, first.caller) && others != null) {
+            others.forEach(other -> tenure.tryResume(other, other.caller));
+        }
     }
 
     private void superviseHolder(final long nowNs) {

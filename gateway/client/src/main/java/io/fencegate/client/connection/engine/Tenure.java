@@ -286,24 +286,70 @@ public abstract class Tenure {
     /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
     public void release(final Holds.Hold hold) {
         final boolean mustWait = loop.locked(this, hold, Tenure::drop);
-        if (!mustWait) {
+        if (mustWait && writes != null) {
+            writes.awaitPending();
+        }
+        awaitReleaseIf(mustWait);
+    }
+
+    /** Keeps the lease beyond its last hold, until {@link #stopRetaining}. Returns false if it is lost or released. */
+    public boolean retain(final Thread thread) {
+        return loop.locked(() -> {
+            final boolean isHeld = isHeld();
+            if (isHeld) {
+                holds.retain(thread);
+            }
+            return isHeld;
+        });
+    }
+
+    /** Undoes one {@link #retain}, and waits for the release if nothing else needs the lease. */
+    public void stopRetaining(final Thread thread) {
+        awaitReleaseIf(loop.locked(() -> {
+            wake();
+            return holds.stopRetaining(thread) && lossReason == null;
+        }));
+    }
+
+    /** Like {@link #isHeld()}, but also true while the lease is only retained. */
+    public boolean hasLease() {
+        return loop.locked(() -> isHeld() || isOnlyRetained());
+    }
+
+    /** Whether the last hold is given up, and a thread retains the lease, which is not known to be lost. */
+    final boolean isOnlyRetained() {
+        return holds.count() == 0 && holds.needsLease() && lossReason == null;
+    }
+
+    /** Gives the lock back to a thread that retains its lease, and so would otherwise wait for itself. */
+    final boolean tryResume(final Waiter next, final Thread thread) {
+        // A scheduled job that has just run must still find its lock taken.
+        if (!isOnlyRetained() || !holds.isRetainedBy(thread) || next.isTry && isWithinMinimum() || !hasLease()) {
+            return false;
+        }
+        holds.restart(next.owner(), next.caller);
+        if (!next.complete(this)) {
+            holds.clear();
+        }
+        return true;
+    }
+
+    private void awaitReleaseIf(final boolean mayHaveEnded) {
+        if (!mayHaveEnded || holds.needsLease()) {
             loop.wake();
-        } else {
-            if (writes != null) {
-                writes.awaitPending();
-            }
-            loop.callers().cycleUntil(released, Long.MAX_VALUE);
-            if (!Futures.await(released, loop.timeoutNs())) {
-                loop.log()
-                        .warn(
-                                ClientLog.Topic.GIVE_UP,
-                                "A release was not confirmed in time, and continues in the background: resource="
-                                        + grant.resource());
-            }
+            return;
+        }
+        loop.callers().cycleUntil(released, Long.MAX_VALUE);
+        if (!Futures.await(released, loop.timeoutNs())) {
+            loop.log()
+                    .warn(
+                            ClientLog.Topic.GIVE_UP,
+                            "A release was not confirmed in time, and continues in the background: resource="
+                                    + grant.resource());
         }
     }
 
-    /** Gives up a hold without waiting, and returns whether that ends a tenure that was not lost. */
+    /** Gives up a hold without waiting, and returns whether it was the last of a tenure that was not lost. */
     boolean drop(final Holds.Hold hold) {
         if (holds.count() == 0) {
             return false;
@@ -332,7 +378,7 @@ public abstract class Tenure {
     }
 
     boolean outlivesClose() {
-        return outlivesClose && holds.count() > 0 && lossReason == null;
+        return outlivesClose && holds.needsLease() && lossReason == null;
     }
 
     boolean isLost() {
@@ -351,6 +397,9 @@ public abstract class Tenure {
 
     /** Ends the tenure if nobody is left who could unlock it. */
     void endIfAbandoned() {
+        if (holds.removeEndedRetainers()) {
+            wake();
+        }
         if (waiter.hasFailedToRelease) {
             drop(holds.latest());
         } else if (holds.isAbandoned()) {
@@ -444,7 +493,7 @@ public abstract class Tenure {
     }
 
     boolean isOver() {
-        return (holds.count() == 0 || lossReason != null) && !isWriting();
+        return (!holds.needsLease() || lossReason != null) && !isWriting();
     }
 
     boolean isWriting() {
@@ -466,7 +515,7 @@ public abstract class Tenure {
      * request from before the grant proves nothing: it may come from a server that has been rebuilt since.
      */
     void onTokenSeen(final long token, final long requestedNs) {
-        if (holds.count() > 0 && token > grant.token() && requestedNs - openedNs >= 0) {
+        if (holds.needsLease() && token > grant.token() && requestedNs - openedNs >= 0) {
             lose("a successor has the higher token " + Token.describe(token), null);
         }
     }
@@ -483,7 +532,7 @@ public abstract class Tenure {
 
     /** Like {@link #dispose()}, it resumes where a full heap interrupted an earlier call. */
     void lose(final String reason, final Throwable cause) {
-        if (holds.count() > 0 && lossReason == null) {
+        if (holds.needsLease() && lossReason == null) {
             lossReason = reason;
             lossCause = cause;
         }
