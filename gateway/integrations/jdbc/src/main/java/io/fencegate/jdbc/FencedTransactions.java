@@ -3,7 +3,6 @@ package io.fencegate.jdbc;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.internal.FenceTable;
-import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -88,11 +87,7 @@ public final class FencedTransactions {
         Objects.requireNonNull(work, "work");
         try (Connection connection = dataSource.getConnection();
                 OwnTransaction transaction = new OwnTransaction(connection, FenceTable.of(connection))) {
-            final TransactionFence fence = transaction.begin(held);
-            final T result = work.run(GuardedConnection.of(connection));
-            fence.prepareCommit();
-            connection.commit();
-            return result;
+            return transaction.call(held, work);
         }
     }
 }

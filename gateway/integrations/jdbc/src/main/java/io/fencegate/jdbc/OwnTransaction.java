@@ -24,8 +24,17 @@ final class OwnTransaction implements AutoCloseable {
         }
     }
 
+    <T> T call(final HeldLock held, final FencedTransactions.Query<T> work) throws SQLException {
+        begin(held);
+        final GuardedConnection guarded = new GuardedConnection(connection, table);
+        final T result = work.run(guarded.proxy());
+        guarded.checkNoSqlRefused();
+        commit();
+        return result;
+    }
+
     /** A raised fence is committed first, so that it stays even if the work fails. */
-    TransactionFence begin(final HeldLock held) throws SQLException {
+    private void begin(final HeldLock held) throws SQLException {
         connection.setAutoCommit(true);
         TransactionFence.refuseIfStale(held, table.tokenOrCreate(held.name()));
         connection.setAutoCommit(false);
@@ -33,35 +42,34 @@ final class OwnTransaction implements AutoCloseable {
             fence = new TransactionFence(table, held);
             try {
                 if (!fence.enter()) {
-                    return fence;
+                    return;
                 }
-                fence.prepareCommit();
-                connection.commit();
+                commit();
             } catch (final SQLException failure) {
                 if (!FenceTable.isSerializationFailure(failure)) {
                     throw failure;
                 }
-                connection.rollback();
+                fence.exit(false);
             }
-            fence.exit();
         }
+    }
+
+    private void commit() throws SQLException {
+        fence.prepareCommit();
+        connection.commit();
+        fence.exit(true);
     }
 
     /** A failure here must not pass for that of a commit that has succeeded, and leaves the connection unusable. */
     @Override
     public void close() {
+        if (fence != null) {
+            fence.exit(false);
+        }
         try {
-            if (!connection.getAutoCommit()) {
-                connection.rollback();
-            }
-            if (fence != null) {
-                fence.exit();
-            }
             connection.setAutoCommit(wasAutoCommit);
         } catch (final SQLException broken) {
-            if (fence != null) {
-                fence.exit();
-            }
+            // Its pool discards it.
         }
     }
 }

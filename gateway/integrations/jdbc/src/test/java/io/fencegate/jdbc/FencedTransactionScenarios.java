@@ -1,6 +1,7 @@
 package io.fencegate.jdbc;
 
 import static io.fencegate.testsupport.TestDatabase.execute;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -195,6 +196,86 @@ abstract class FencedTransactionScenarios {
                     execute(connection, "UPDATE " + name + " SET n = -1", "COMMIT");
                 }));
         assertEquals(successors.get(), database.execute("SELECT n FROM " + name));
+    }
+
+    @Test
+    void workThatEndsItsTransactionInAnyWayDoesNotOverwriteItsSuccessor() throws Exception {
+        final List<FencedTransactions.Work> ends = new ArrayList<>(
+                List.of(Connection::rollback, Connection::commit, connection -> connection.setAutoCommit(true)));
+        final List<String> scripts =
+                new ArrayList<>(List.of("ROLLBACK", "ROLLBACK AND CHAIN", "COMMIT", "COMMIT AND CHAIN"));
+        if (kind == TestDatabase.Kind.POSTGRESQL) {
+            scripts.addAll(List.of("SELECT 1; ABORT; BEGIN", "SELECT 1 / 0", "PREPARE TRANSACTION 'p'"));
+        } else {
+            database.execute("CREATE PROCEDURE undo_all() ROLLBACK");
+            scripts.addAll(List.of("CALL undo_all()", "SET autocommit = 1", "BEGIN", "CREATE TABLE implicit (n int)"));
+        }
+        scripts.forEach(sql -> ends.add(connection -> execute(connection, sql)));
+        final List<Callable<Long>> runs = new ArrayList<>();
+        ends.forEach(end -> runs.add(() -> countAfterALateWrite(end)));
+        for (final Future<Long> run : threads.invokeAll(runs)) {
+            assertEquals(1, run.get());
+        }
+    }
+
+    private long countAfterALateWrite(final FencedTransactions.Work end) throws Exception {
+        final String name = newCounter();
+        assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, name), guarded -> {
+                    final Connection connection = guarded.unwrap(Connection.class);
+                    try {
+                        end.run(connection);
+                    } catch (final SQLException swallowed) {
+                        execute(connection, "ROLLBACK");
+                    }
+                    assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
+                    execute(connection, "BEGIN", "UPDATE " + name + " SET n = -1", "COMMIT");
+                }));
+        return database.execute("SELECT n FROM " + name);
+    }
+
+    @Test
+    void sqlThatWouldEndTheLocksIsRefusedAndSavepointsWork() throws Exception {
+        final HeldLock held = acquire(oldGate, newCounter());
+        final String update = "UPDATE " + held.name() + " SET n = n + 5";
+        final String sql = kind == TestDatabase.Kind.POSTGRESQL ? "SELECT 1; ROLLBACK" : "DO RELEASE_ALL_LOCKS()";
+        assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(plain(SERIALIZABLE), held, connection -> {
+                    execute(connection, update);
+                    assertThrows(SQLException.class, () -> execute(connection, sql));
+                    assertThrows(SQLException.class, () -> connection.prepareStatement(sql));
+                    assertThrows(
+                            SQLException.class,
+                            () -> connection.createStatement().addBatch(sql));
+                    assertThrows(
+                            SQLException.class, connection.createStatement().getConnection()::rollback);
+                }));
+        FencedTransactions.run(
+                plain(SERIALIZABLE),
+                held,
+                connection -> execute(connection, update, "SAVEPOINT s", update, "ROLLBACK TO s"));
+        assertEquals(6, increment(plain(SERIALIZABLE), held));
+    }
+
+    @Test
+    void failedWorkLeavesThePoolsNextUserNothingToCommit() throws Exception {
+        final String name = newCounter();
+        try (Connection pooled = DriverManager.getConnection(database.url())) {
+            final DataSource pool =
+                    TestDatabase.dataSource(() -> intercepted(pooled, method -> !"close".equals(method)));
+            assertThrows(
+                    ArithmeticException.class,
+                    () -> FencedTransactions.run(pool, acquire(oldGate, name), guarded -> {
+                        pooled.rollback();
+                        pooled.setAutoCommit(true);
+                        execute(pooled, "BEGIN", "UPDATE " + name + " SET n = 9");
+                        throw new ArithmeticException();
+                    }));
+            FencedTransactions.run(plain(SERIALIZABLE), takeOver(name), none -> {});
+            assertEquals(0, execute(pooled, "COMMIT", "SELECT n FROM " + name));
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.FencedTransactions;
 import io.fencegate.jdbc.internal.FenceTable;
-import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -14,7 +13,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -58,7 +57,8 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
     }
 
     /**
-     * Runs work in the current transaction, or else in a new one, and fences that transaction until it ends.
+     * Runs work in the current transaction, or else in a new one, and fences that transaction until it ends. If the
+     * lock is released earlier, its lease is {@linkplain HeldLock#retain() retained} until then.
      *
      * @param held the lock, whose name selects the fence
      * @param work the statements
@@ -110,15 +110,8 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                 throw new IllegalTransactionStateException(
                         "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
             }
-            for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
-                if (other instanceof JoinedFence earlier) {
-                    earlier.giveWay(dataSource, held.name());
-                }
-            }
-            final TransactionFence fence = new TransactionFence(FenceTable.of(connection), held);
-            final JoinedFence joined = new JoinedFence(dataSource, held.name(), fence);
-            TransactionSynchronizationManager.registerSynchronization(joined);
-            fence.enter();
+            final boolean isLocal = !(transactions.getTransactionManager() instanceof JtaTransactionManager);
+            JoinedFence.enter(dataSource, FenceTable.of(connection, isLocal), held);
         } catch (final SQLException failure) {
             throw JoinedFence.translate(failure);
         } finally {

@@ -1,5 +1,6 @@
 package io.fencegate.spring;
 
+import io.fencegate.client.connection.HeldLock;
 import io.fencegate.jdbc.internal.FenceTable;
 import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.SQLException;
@@ -9,6 +10,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLStateSQLExceptionTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Checks a fence before its Spring transaction commits, keeps it raised after a rollback, and frees it. */
 final class JoinedFence implements TransactionSynchronization {
@@ -18,9 +20,7 @@ final class JoinedFence implements TransactionSynchronization {
     private final String name;
     private final TransactionFence fence;
 
-    private boolean isReplaced;
-
-    JoinedFence(final DataSource dataSource, final String name, final TransactionFence fence) {
+    private JoinedFence(final DataSource dataSource, final String name, final TransactionFence fence) {
         this.dataSource = dataSource;
         this.name = name;
         this.fence = fence;
@@ -34,34 +34,52 @@ final class JoinedFence implements TransactionSynchronization {
         return known == null ? new UncategorizedSQLException(TASK, null, failure) : known;
     }
 
-    /** Lets the transaction enter the same fence again, which replaces this one's nonce. */
-    void giveWay(final DataSource entered, final String enteredName) {
-        if (!isReplaced && entered == dataSource && enteredName.equals(name)) {
-            beforeCommit(false);
-            fence.allowReentry();
-            isReplaced = true;
+    /** Fences the current transaction, unless it has already entered the fence with this token. */
+    static void enter(final DataSource dataSource, final FenceTable table, final HeldLock held) throws SQLException {
+        for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
+            if (other instanceof JoinedFence earlier
+                    && earlier.dataSource == dataSource
+                    && earlier.name.equals(held.name())) {
+                if (earlier.fence.covers(held)) {
+                    return;
+                }
+                earlier.fence.giveWay();
+            }
         }
+        final TransactionFence fence = new TransactionFence(table, held);
+        TransactionSynchronizationManager.registerSynchronization(new Exit(fence));
+        TransactionSynchronizationManager.registerSynchronization(new JoinedFence(dataSource, held.name(), fence));
+        fence.enter();
     }
 
     @Override
     public void beforeCommit(final boolean isReadOnly) {
         try {
-            if (!isReplaced) {
-                fence.prepareCommit();
-            }
+            fence.prepareCommit();
         } catch (final SQLException failure) {
             throw translate(failure);
         }
     }
 
-    @Override
-    public void afterCompletion(final int status) {
-        try {
-            if (status == STATUS_ROLLED_BACK && !isReplaced) {
-                fence.raiseAfterRollback();
-            }
-        } finally {
-            fence.exit();
+    /**
+     * Runs before the application's callbacks, which may be slow or need the lock.
+     *
+     * @param fence the fence to free
+     */
+    private record Exit(TransactionFence fence) implements TransactionSynchronization {
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void afterCommit() {
+            fence.exit(true);
+        }
+
+        @Override
+        public void afterCompletion(final int status) {
+            fence.exit(status == STATUS_COMMITTED);
         }
     }
 }

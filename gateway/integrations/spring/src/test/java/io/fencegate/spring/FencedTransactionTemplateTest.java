@@ -1,8 +1,12 @@
 package io.fencegate.spring;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencedMutex;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
@@ -31,6 +35,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring's transactions under a lock, on real servers. */
@@ -73,7 +79,84 @@ class FencedTransactionTemplateTest {
             aRevokedHolderDoesNotEndItsSuccessorsTransaction();
             refusesTransactionsThatItCannotFence(
                     source, new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
+            outer.setReadOnly(false);
+            aReleasedLockKeepsItsLeaseUntilTheTransactionEnds();
+            aLockThatEndsBeforeTheRollbackStillRaisesTheFence();
+            aRollbackInSqlDoesNotEndTheFence();
+            aSnapshotMustHaveWhatTheWorkCommittedItself("ROLLBACK", "COMMIT");
+            if (kind == TestDatabase.Kind.MARIADB) {
+                aSnapshotMustHaveWhatTheWorkCommittedItself("COMMIT", "DO 0");
+                aSnapshotMustHaveWhatTheWorkCommittedItself("COMMIT", "COMMIT RELEASE");
+            }
         }
+    }
+
+    private void aReleasedLockKeepsItsLeaseUntilTheTransactionEnds() {
+        final FencegateLockRegistry locks = new FencegateLockRegistry(servers.connect(), "");
+        final FencedLock rival = servers.connect().lock("order");
+        outer.executeWithoutResult(status -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    assertTrue(rival.tryLock());
+                    fenced.run(rival.held(), () -> increment());
+                }
+            });
+            for (int i = 0; i < 2; i++) {
+                try (HeldLock held = assertDoesNotThrow(locks.obtain("order")::acquire)) {
+                    fenced.run(held, this::increment);
+                }
+                assertFalse(rival.tryLock());
+            }
+        });
+        assertEquals(10, count());
+    }
+
+    private void aLockThatEndsBeforeTheRollbackStillRaisesTheFence() {
+        final HeldLock old = takeOver();
+        outer.executeWithoutResult(status -> {
+            try (HeldLock held = takeOver()) {
+                fenced.run(held, this::increment);
+            }
+            status.setRollbackOnly();
+        });
+        assertThrows(LockLostException.class, () -> fenced.run(old, this::increment));
+        assertTrue(servers.connect().lock("counter").tryLock());
+    }
+
+    private void aRollbackInSqlDoesNotEndTheFence() {
+        assertThrows(
+                RuntimeException.class,
+                () -> fenced.run(takeOver(), () -> {
+                    jdbc.execute("ROLLBACK");
+                    CompletableFuture.runAsync(() -> fenced.run(takeOver(), this::increment))
+                            .join();
+                    jdbc.update("UPDATE counter SET n = 100");
+                    jdbc.execute("COMMIT");
+                }));
+        assertEquals(11, count());
+    }
+
+    /** The successor's snapshot is from between the two statements, and lacks the earlier holder's update. */
+    private void aSnapshotMustHaveWhatTheWorkCommittedItself(final String first, final String last) {
+        final long before = count();
+        final CompletableFuture<Void> begun = new CompletableFuture<>();
+        final CompletableFuture<Long> snapshot = new CompletableFuture<>();
+        final CompletableFuture<Void> earlier = CompletableFuture.runAsync(() -> fenced.run(takeOver(), () -> {
+            jdbc.execute(first);
+            begun.complete(null);
+            jdbc.update("UPDATE counter SET n = ?", snapshot.join() + 1);
+            jdbc.execute(last);
+        }));
+        CompletableFuture.anyOf(begun, earlier).join();
+        assertThrows(
+                ConcurrencyFailureException.class,
+                () -> outer.executeWithoutResult(status -> {
+                    snapshot.complete(count());
+                    earlier.exceptionally(failure -> null).join();
+                    fenced.call(takeOver(), this::count);
+                }));
+        assertEquals(before + 1, outer.<Long>execute(status -> fenced.call(takeOver(), this::count)));
     }
 
     private void joinsAndRollsBackWithTheCurrentTransaction() {

@@ -21,9 +21,14 @@ public abstract class FenceTable {
     }
 
     public static FenceTable of(final Connection connection) throws SQLException {
+        return of(connection, true);
+    }
+
+    /** {@code outlastsTransaction} is false if the connection returns to its pool with the commit, as under JTA. */
+    public static FenceTable of(final Connection connection, final boolean outlastsTransaction) throws SQLException {
         final String product = connection.getMetaData().getDatabaseProductName();
         if ("PostgreSQL".equals(product)) {
-            return new PostgresTable(connection);
+            return new PostgresTable(connection, outlastsTransaction);
         }
         // MySQL's driver reports every server as MySQL.
         if ("MariaDB".equals(product)
@@ -42,13 +47,19 @@ public abstract class FenceTable {
     /** Returns whether the connection's transaction has work that a commit would store. */
     public abstract boolean isInTransaction() throws SQLException;
 
+    /** Returns the first command in the work's SQL that could end the named locks, or null. */
+    public abstract String unlockingCommand(String sql);
+
     abstract String definition();
 
-    /** Takes a named lock without waiting. It lasts until {@link #unlock}, or at least until the transaction ends. */
+    /** Takes a named lock without waiting. It lasts at least until the transaction ends. */
     abstract boolean tryLock(long key) throws SQLException;
 
-    /** Runs after the transaction has ended. */
-    abstract void unlock(long key) throws SQLException;
+    /** Makes a named lock that is taken outlast any commit or rollback, if the session does. */
+    abstract void keepLock(long key) throws SQLException;
+
+    /** Runs after the transaction has ended, and leaves none open. */
+    abstract void unlockAll() throws SQLException;
 
     /** Terminates the session that has a named lock, if one has. */
     abstract void terminateOwner(long key) throws SQLException;
@@ -60,11 +71,14 @@ public abstract class FenceTable {
      */
     abstract long lockRow(String resource) throws SQLException;
 
-    /** Changes the locked row. If a commit would end the named locks, it fails until {@link #allowCommit}. */
+    /** Throws a serialization failure if the locked row's nonce cannot show whether the snapshot is too old. */
+    abstract void checkLastWorkFinished(String resource) throws SQLException;
+
+    /** Changes the locked row, with an even nonce. A commit may fail until {@link #allowCommit}. */
     abstract void update(String resource, long token, long nonce) throws SQLException;
 
-    /** Returns the row's nonce, and locks the row if the transaction has lost it. */
-    abstract long allowCommit(String resource) throws SQLException;
+    /** Marks the work as finished, and returns whether the row still had its nonce. */
+    abstract boolean allowCommit(String resource, long nonce) throws SQLException;
 
     /** Returns a resource's token, or 0. It creates a missing table, so it needs auto-commit. */
     public final long tokenOrCreate(final String resource) throws SQLException {

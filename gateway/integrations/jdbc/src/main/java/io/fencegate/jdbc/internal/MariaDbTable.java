@@ -3,14 +3,24 @@ package io.fencegate.jdbc.internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Pattern;
 
-/** MariaDB, whose named locks belong to the session. */
+/**
+ * MariaDB, whose named locks belong to the session. Nothing can keep the work from committing, so the stored nonce is
+ * even until the work has finished.
+ */
 final class MariaDbTable extends FenceTable {
     /** All databases of a server share the names of locks. */
     private static final String KEY = "CONCAT('fencegate.', MD5(DATABASE()), '.', ?)";
 
     private static final String NONCE = "SELECT nonce FROM fencegate_fences WHERE resource = ?";
     private static final int NO_SUCH_THREAD = 1094;
+    private static final Pattern RELEASE_ALL = Pattern.compile("(?i)\\bRELEASE_ALL_LOCKS\\s*\\(");
+
+    private final Deque<Long> keysLocked = new ArrayDeque<>();
+    private long nonceFound;
 
     MariaDbTable(final Connection connection) {
         super(connection);
@@ -19,6 +29,11 @@ final class MariaDbTable extends FenceTable {
     @Override
     public boolean isInTransaction() throws SQLException {
         return number("SELECT @@in_transaction") != 0;
+    }
+
+    @Override
+    public String unlockingCommand(final String sql) {
+        return RELEASE_ALL.matcher(sql).find() ? "RELEASE_ALL_LOCKS" : null;
     }
 
     /** A collation would make different names equal. */
@@ -30,12 +45,21 @@ final class MariaDbTable extends FenceTable {
 
     @Override
     boolean tryLock(final long key) throws SQLException {
-        return number("SELECT GET_LOCK(" + KEY + ", 0)", key) != 0;
+        final boolean isLocked = number("SELECT GET_LOCK(" + KEY + ", 0)", key) != 0;
+        if (isLocked) {
+            keysLocked.push(key);
+        }
+        return isLocked;
     }
 
     @Override
-    void unlock(final long key) throws SQLException {
-        number("SELECT RELEASE_LOCK(" + KEY + ")", key);
+    void keepLock(final long key) {}
+
+    @Override
+    void unlockAll() throws SQLException {
+        while (!keysLocked.isEmpty()) {
+            number("SELECT RELEASE_LOCK(" + KEY + ")", keysLocked.pop());
+        }
     }
 
     @Override
@@ -57,13 +81,26 @@ final class MariaDbTable extends FenceTable {
         // A locking read of a missing row would lock a gap, and two names could then deadlock.
         number("INSERT INTO fencegate_fences VALUES (?, 0, 0) ON DUPLICATE KEY UPDATE token = token", resource);
         // A lock is on the newest version of a row, whatever the snapshot has.
-        if (number(NONCE + " FOR UPDATE", resource) != number(NONCE, resource)) {
+        nonceFound = number(NONCE + " FOR UPDATE", resource);
+        if (nonceFound != number(NONCE, resource)) {
             throw new SQLTransactionRollbackException(
                     "This transaction has begun to read before an earlier one under the lock committed: resource="
                             + resource + ". Retry it, or acquire the lock before the transaction begins.",
                     SERIALIZATION_FAILURE);
         }
         return token(resource);
+    }
+
+    /** At the other isolation levels, no read uses an earlier snapshot. */
+    @Override
+    void checkLastWorkFinished(final String resource) throws SQLException {
+        final boolean isUnfinished = nonceFound != 0 && nonceFound % 2 == 0;
+        if (isUnfinished && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ) {
+            throw new SQLTransactionRollbackException(
+                    "Earlier work under the lock committed in parts and was cut off, so this transaction's snapshot"
+                            + " may lack a part: resource=" + resource + ". Retry it.",
+                    SERIALIZATION_FAILURE);
+        }
     }
 
     /** The named locks outlast a commit, so a successor still terminates the session before it begins. */
@@ -73,7 +110,8 @@ final class MariaDbTable extends FenceTable {
     }
 
     @Override
-    long allowCommit(final String resource) throws SQLException {
-        return number(NONCE + " FOR UPDATE", resource);
+    boolean allowCommit(final String resource, final long nonce) throws SQLException {
+        number("UPDATE fencegate_fences SET nonce = nonce + 1 WHERE resource = ? AND nonce = ?", resource, nonce);
+        return number(NONCE + " FOR UPDATE", resource) == nonce + 1;
     }
 }

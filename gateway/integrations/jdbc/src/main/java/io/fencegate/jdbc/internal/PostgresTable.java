@@ -3,7 +3,10 @@ package io.fencegate.jdbc.internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** PostgreSQL, whose advisory locks end with the transaction. */
+/**
+ * PostgreSQL. Its advisory locks end with the transaction, unless they are taken for the session too. That is left out
+ * behind a pooler, which may give the session to another client before the lock is freed.
+ */
 final class PostgresTable extends FenceTable {
     /** The tables of different schemas have different locks. */
     private static final String KEY = "(? # 'fencegate_fences'::regclass::oid::bigint)";
@@ -12,8 +15,19 @@ final class PostgresTable extends FenceTable {
     private static final String UPSERT =
             "INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT (resource) DO UPDATE SET ";
 
-    PostgresTable(final Connection connection) {
+    private final boolean outlastsTransaction;
+
+    /** The session's lock, or null. It is resolved once, because the work may change the search path. */
+    private Long keyKept;
+
+    PostgresTable(final Connection connection, final boolean outlastsTransaction) {
         super(connection);
+        this.outlastsTransaction = outlastsTransaction;
+    }
+
+    @Override
+    public String unlockingCommand(final String sql) {
+        return PostgresScript.firstTransactionEnd(sql);
     }
 
     @Override
@@ -34,7 +48,39 @@ final class PostgresTable extends FenceTable {
     }
 
     @Override
-    void unlock(final long key) {}
+    void keepLock(final long key) throws SQLException {
+        if (outlastsTransaction) {
+            final long resolved = number(
+                    "SELECT k, pg_advisory_lock(k) FROM (SELECT " + KEY + " AS k) AS resolved"
+                            + " WHERE pg_backend_pid() = coalesce(?::int, pg_backend_pid())",
+                    key,
+                    processIdAtLogin());
+            keyKept = resolved == 0 ? null : resolved;
+        }
+    }
+
+    /** A pooler reports an id of its own. Returns null if the driver does not show it. */
+    private Object processIdAtLogin() {
+        try {
+            final ClassLoader loader =
+                    connection.unwrap(Connection.class).getClass().getClassLoader();
+            final Class<?> type = Class.forName("org.postgresql.PGConnection", false, loader);
+            return type.getMethod("getBackendPID").invoke(connection.unwrap(type));
+        } catch (final ReflectiveOperationException | SQLException otherDriver) {
+            return null;
+        }
+    }
+
+    @Override
+    void unlockAll() throws SQLException {
+        if (keyKept != null) {
+            final boolean wasAutoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(true);
+            number("SELECT pg_advisory_unlock(?)::int", keyKept);
+            keyKept = null;
+            connection.setAutoCommit(wasAutoCommit);
+        }
+    }
 
     @Override
     void terminateOwner(final long key) throws SQLException {
@@ -50,6 +96,10 @@ final class PostgresTable extends FenceTable {
         return number(UPSERT + "pending = NULL RETURNING token", resource);
     }
 
+    /** Unfinished work cannot commit its nonce. */
+    @Override
+    void checkLastWorkFinished(final String resource) {}
+
     /** No resource has a line break in its name, so the deferred foreign key is violated. */
     @Override
     void update(final String resource, final long token, final long nonce) throws SQLException {
@@ -58,7 +108,7 @@ final class PostgresTable extends FenceTable {
     }
 
     @Override
-    long allowCommit(final String resource) throws SQLException {
-        return number(UPSERT + "pending = NULL RETURNING nonce", resource);
+    boolean allowCommit(final String resource, final long nonce) throws SQLException {
+        return number(UPSERT + "pending = NULL RETURNING nonce", resource) == nonce;
     }
 }

@@ -1,11 +1,12 @@
 package io.fencegate.jdbc.internal;
 
 import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.connection.RetainedLease;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LockLostException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Two named locks keep a paused holder from blocking its successor. A transaction first takes that of its token, and
  * then that of the resource. Whoever has the second one therefore has another token, and the current holder may terminate it.
+ *
+ * <p>The resource's lock belongs to the session. If the work ends the transaction and goes on, a successor therefore
+ * still begins only after the work or its session has ended. The lease is retained for as long.
  */
 public final class TransactionFence {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -26,17 +30,27 @@ public final class TransactionFence {
     /** The open transactions by thread and lock. A second one would wait for the first for ever. */
     private static final Map<Entrant, TransactionFence> OPEN = new ConcurrentHashMap<>();
 
-    private final long nonce = ThreadLocalRandom.current().nextLong() | 1;
-    private final List<Long> keysLocked = new ArrayList<>();
     private final FenceTable table;
     private final HeldLock held;
     private final String name;
     private final long token;
     private final Entrant entrant;
-    private boolean hasEntered;
+    private final RetainedLease lease;
+    private State state = State.NEW;
+    private long nonce;
+
+    private enum State {
+        NEW,
+        /** The token has passed the check, and is to be stored whatever happens next. */
+        ACCEPTED,
+        WORKING,
+        PREPARED,
+        EXITED
+    }
 
     private record Entrant(Thread thread, String database, String name, long token) {}
 
+    /** Retains the lease until {@link #exit}. */
     public TransactionFence(final FenceTable table, final HeldLock held) throws SQLException {
         this.table = table;
         this.held = held;
@@ -44,6 +58,7 @@ public final class TransactionFence {
         token = held.token();
         entrant = new Entrant(
                 Thread.currentThread(), table.connection.getMetaData().getURL(), name, token);
+        lease = held.retain();
     }
 
     /** Throws if the lock is known to be lost, or its token is below the stored one. */
@@ -58,7 +73,7 @@ public final class TransactionFence {
     }
 
     /**
-     * Locks the fence in the connection's transaction. Call {@link #exit()} after that has ended, also after a failure.
+     * Locks the fence in the connection's transaction. Call {@link #exit} after that has ended, also after a failure.
      *
      * @return whether it has raised the fence
      */
@@ -68,70 +83,123 @@ public final class TransactionFence {
                     "This thread is already in another transaction under the lock: resource=" + name);
         }
         try {
-            lock(keyOf(name + "\n" + token), false);
-            lock(keyOf(name), true);
+            lockNames();
             final long tokenStored = table.lockRow(name);
             refuseIfStale(held, tokenStored);
-            table.update(name, token, nonce);
-            hasEntered = true;
+            state = State.ACCEPTED;
+            table.checkLastWorkFinished(name);
+            table.keepLock(keyOf(name));
+            updateRow();
             return tokenStored < token;
         } catch (final SQLException failure) {
             throw table.explained(failure, null);
         }
     }
 
+    /** Returns whether further work under a hold of the same lock can use this fence. Throws if that hold has ended. */
+    public boolean covers(final HeldLock other) {
+        refuseIfStale(other, 0);
+        return state == State.WORKING && other.token() == token;
+    }
+
     /** Allows the commit. Throws if the transaction has failed or was rolled back, which the work may have missed. */
     public void prepareCommit() throws SQLException {
-        if (table.allowCommit(name) != nonce) {
-            throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
-        }
-    }
-
-    /**
-     * Commits the fence by itself, if a rollback has undone its raising. If that fails, the holder's next
-     * transaction raises it.
-     */
-    public void raiseAfterRollback() {
-        if (!hasEntered) {
+        if (state == State.PREPARED || state == State.EXITED) {
             return;
         }
-        allowReentry();
-        try {
-            try {
-                if (table.token(name) < token) {
-                    enter();
-                    prepareCommit();
-                    table.connection.commit();
-                }
-            } finally {
-                table.connection.rollback();
-            }
-        } catch (final SQLException | LockLostException ignored) {
-            // The caller is already handling the failure of its transaction.
+        if (state != State.WORKING || !table.allowCommit(name, nonce)) {
+            throw new SQLException("The fenced transaction ended before its work did: resource=" + name);
         }
+        state = State.PREPARED;
     }
 
-    /** Lets this thread enter the fence again, on the same connection. */
-    public void allowReentry() {
+    /** Lets another fence of the same lock take over in this transaction. */
+    public void giveWay() throws SQLException {
+        prepareCommit();
         OPEN.remove(entrant, this);
     }
 
-    /** Frees the named locks. A session that cannot do so has ended, and so have its locks. */
-    public void exit() {
-        allowReentry();
-        try {
-            while (!keysLocked.isEmpty()) {
-                table.unlock(keysLocked.remove(keysLocked.size() - 1));
-            }
-        } catch (final SQLException ended) {
-            keysLocked.clear();
+    /**
+     * Ends whatever is open on the connection, and then frees the named locks and the lease. If that fails, it closes
+     * the session, so that the pool's next user gets neither a lock nor statements to commit. A second call does nothing.
+     */
+    public void exit(final boolean hasCommitted) {
+        if (state == State.EXITED) {
+            return;
         }
+        try {
+            if (!hasCommitted || state != State.PREPARED) {
+                settle(hasCommitted && state == State.WORKING);
+            }
+            table.unlockAll();
+        } catch (final SQLException | FencegateException failure) {
+            abort();
+        } finally {
+            state = State.EXITED;
+            OPEN.remove(entrant, this);
+            lease.close();
+        }
+    }
+
+    /** {@code isLateWork} means that the work began in a callback of the commit, too late for {@link #prepareCommit}. */
+    private void settle(final boolean isLateWork) throws SQLException {
+        final Connection connection = table.connection;
+        // The work or a JPA provider may have switched it on, and SQL can open a transaction all the same.
+        final boolean wasAutoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        if (isLateWork) {
+            prepareCommit();
+        } else {
+            connection.rollback();
+            if (state != State.NEW) {
+                restoreRow();
+            }
+        }
+        connection.commit();
+        connection.setAutoCommit(wasAutoCommit);
+    }
+
+    /** Stores the token again, which is safe without a lease. The new nonce stands for what the work has committed. */
+    private void restoreRow() throws SQLException {
+        if (!table.tryLock(keyOf(name))) {
+            if (table.token(name) >= token) {
+                return;
+            }
+            lockNames();
+        }
+        if (table.lockRow(name) <= token) {
+            updateRow();
+            prepareCommit();
+        }
+    }
+
+    private void updateRow() throws SQLException {
+        nonce = 2 * ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
+        table.update(name, token, nonce);
+        state = State.WORKING;
+    }
+
+    /** The failed call that follows makes a pool discard the connection. */
+    private void abort() {
+        try {
+            table.connection.abort(Runnable::run);
+            table.isInTransaction();
+        } catch (final SQLException ended) {
+            // The session's locks have ended with it.
+        }
+    }
+
+    private void lockNames() throws SQLException {
+        lock(keyOf(name + "\n" + token), false);
+        lock(keyOf(name), true);
     }
 
     private void lock(final long key, final boolean mayTerminate) throws SQLException {
         long patientUntilNs = System.nanoTime() + PATIENCE_NS;
         for (long pauseMs = 1; !table.tryLock(key); pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
-            refuseIfStale(held, 0);
+            if (!lease.isHeld()) {
+                refuseIfStale(held, 0);
+            }
             if (mayTerminate && System.nanoTime() - patientUntilNs >= 0) {
                 // The owner may be a successor whose token is not committed yet. A pause can outdate the first check.
                 confirmLease();
@@ -141,11 +209,10 @@ public final class TransactionFence {
             }
             pause(pauseMs);
         }
-        keysLocked.add(key);
     }
 
     private void confirmLease() {
-        if (!held.isConfirmed()) {
+        if (!lease.isConfirmed()) {
             throw new LockLostException(name, token, "its lease has ended", null);
         }
     }
