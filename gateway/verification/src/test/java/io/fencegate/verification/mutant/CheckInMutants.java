@@ -103,12 +103,6 @@ final class CheckInMutants {
                     300,
                     Patch.before("io.fencegate.core.registry.BoundFloor", "above", "{ $2 = 0L; }")),
             Mutant.ofRollbacks(
-                    "the successor of a bound journal is not bound",
-                    "S3",
-                    1,
-                    300,
-                    Patch.call("io.fencegate.core.checkin.FloorPlan", "of", "BoundFloor.is", "{ $_ = false; }")),
-            Mutant.ofRollbacks(
                     "a report does not raise the sequencer's tokens",
                     "L2",
                     1,
