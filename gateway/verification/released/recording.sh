@@ -49,9 +49,9 @@ hold() { call acquire "$1" --ttl 24h >"$1.ticket"; }
 store() { tar czSf "$here/$1.tar.gz" --owner=0 --group=0 --exclude=run --exclude='*.lnk' "${@:2}"; }
 run_java() { java "@$release/tuning/jvm/required.args" -cp "$release/lib/*" "$@"; }
 
-# Takes a snapshot of the cluster in a folder. Only the leader takes the request.
+# Takes a snapshot of the cluster in the given folders. Only the leader takes the request.
 snapshot() {
-  for node in $(find "$1" -name cluster-mark.dat -printf '%h\n'); do
+  for node in $(find "$@" -name cluster-mark.dat -printf '%h\n'); do
     run_java io.aeron.cluster.ClusterTool "$node" snapshot && return
   done
   return 1
@@ -63,4 +63,17 @@ churn() {
   hold "deleted-$1" && echo gone | write "deleted-$1"
   call delete "deleted-$1" --ticket "$(cat "deleted-$1.ticket")"
   for name in "idle-$1-"{a,b,c}; do hold "$name" && write "$name" </dev/null; done
+}
+
+# Starts the two proxies of ReleasedProxyTest, and sets the array "ports".
+start_proxies() {
+  begin proxy
+  export FENCEGATE_CLIENT_TIMEOUT=50s
+  echo secret-of-root | fencegate credentials users add root --stdin
+  echo secret-of-guest | fencegate credentials users add guest --stdin --prefix guest/
+  up --nodes 1 --set={sequencer,gateway}.credentials.file=users --set=sequencer.operator=root \
+    --set=client.label=recorder --set=proxy.listen=127.0.0.1:0 --set=proxy.login.required=true >0.out
+  fencegate proxy --dir . --listen 127.0.0.1:0 --set=proxy.connections=1 >1.out &
+  until grep -q READY 0.out && grep -q READY 1.out; do kill -0 $!; sleep 0.1; done
+  mapfile -t ports < <(sed -nE 's/.*proxy\.listen=[^ ]*:([0-9]+).*/\1/p' 0.out 1.out)
 }

@@ -10,8 +10,11 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -24,21 +27,31 @@ import java.util.stream.Stream;
  * As a program, it takes the proxies' ports, and turns the requests on its input into a transcript.
  *
  * <p>A request is a command with percent-encoded words. {@code ""} is an empty word, {@code xN} is N bytes, and {@code
- * NAME=} before a command stores the reply's ticket as {@code @NAME}. These requests are not commands:
+ * NAME=} before a command stores the reply's ticket or bookmark as {@code @NAME}. These requests are not commands:
  *
  * <ul>
  *   <li>{@code connect N} opens a connection to proxy N; earlier connections stay open
  *   <li>{@code raw TEXT} sends percent-encoded text as it is
  *   <li>{@code receive} sends nothing; its reply is {@code closed} if the proxy has closed the connection
+ *   <li>{@code frames HEX...} sends relay frames; its reply is the next frame that is not a heartbeat
+ *   <li>{@code heartbeat} sends nothing; its reply is the next frame
  * </ul>
  */
 final class ProxyDialogue implements AutoCloseable {
     private static final int TIMEOUT_MS = 60_000;
-    private static final Pattern TICKET = Pattern.compile("fg1\\.[^\" ]{20,}");
+    private static final String TICKET = "fg1\\.[^\" ]{20,}";
+    private static final String BOOKMARK = "fgb_[\\w=-]{20,}";
+    private static final HexFormat HEX = HexFormat.of();
+
+    // Not taken from RelayProtocol, because a change there must fail the test.
+    private static final int FRAME_HEADER_LENGTH = 9;
+    private static final int FRAME_TYPE_OFFSET = 8;
+    private static final byte CLOSE = 5;
+    private static final String HEARTBEAT = "00000000 06";
 
     private final List<Integer> ports;
     private final List<Socket> sockets = new ArrayList<>();
-    private final Map<String, String> tickets = new HashMap<>();
+    private final Map<String, String> variables = new HashMap<>();
     private InputStream in;
 
     ProxyDialogue(final List<Integer> ports) {
@@ -65,6 +78,12 @@ final class ProxyDialogue implements AutoCloseable {
                 connect(ports.get(Integer.parseInt(words.get(1))));
                 return quote("connected");
             }
+            case "frames" -> {
+                return quote(exchangeFrames(words.subList(1, words.size())));
+            }
+            case "heartbeat" -> {
+                return quote(receiveFrame());
+            }
             case "raw" -> send(URLDecoder.decode(words.get(1), ISO_8859_1));
             case "receive" -> send("");
             default ->
@@ -74,13 +93,15 @@ final class ProxyDialogue implements AutoCloseable {
                         .collect(Collectors.joining("", "*" + words.size() + "\r\n", "")));
         }
         final String reply = receive();
-        final Matcher ticket = TICKET.matcher(reply);
-        if (variable != null && ticket.find()) {
-            tickets.put("@" + variable.replace("=", ""), ticket.group());
+        final Matcher value = Pattern.compile(TICKET + "|" + BOOKMARK).matcher(reply);
+        if (variable != null && value.find()) {
+            variables.put("@" + variable.replace("=", ""), value.group());
         }
-        return ticket.replaceAll("TICKET")
+        return reply.replaceAll(TICKET, "TICKET")
+                .replaceAll(BOOKMARK, "BOOKMARK")
                 .replaceAll("^\\[\":[1-9]\\d*(\", \"\\$TICKET)", "[\":MILLISECONDS$1")
                 .replaceAll("(remainingMs\"[,:] \":)[1-9]\\d*", "$1MILLISECONDS")
+                .replaceAll("^(\"\\+OK [\\d,]+) [^\" ]+", "$1 PROCESS")
                 .replaceAll("connected_clients:\\d+", "connected_clients:COUNT")
                 .replaceAll("\\b[0-9a-f]{16}\\b", "ID")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME");
@@ -104,11 +125,36 @@ final class ProxyDialogue implements AutoCloseable {
         if (word.matches("x\\d+")) {
             return "x".repeat(Integer.parseInt(word.substring(1)));
         }
-        return word.equals("\"\"") ? "" : tickets.getOrDefault(word, URLDecoder.decode(word, ISO_8859_1));
+        return word.equals("\"\"") ? "" : variables.getOrDefault(word, URLDecoder.decode(word, ISO_8859_1));
     }
 
     private void send(final String bytes) throws IOException {
         sockets.get(sockets.size() - 1).getOutputStream().write(bytes.getBytes(ISO_8859_1));
+    }
+
+    private String exchangeFrames(final List<String> words) throws IOException {
+        send(words.stream()
+                .map(word -> word.startsWith("x") ? expand(word) : new String(HEX.parseHex(word), ISO_8859_1))
+                .collect(Collectors.joining()));
+        String frame = receiveFrame();
+        while (frame.equals(HEARTBEAT)) {
+            frame = receiveFrame();
+        }
+        return frame;
+    }
+
+    /** Returns the stream ID, the type and the body in hex. A CLOSE loses its reason, which is free to change. */
+    private String receiveFrame() throws IOException {
+        final byte[] header = in.readNBytes(FRAME_HEADER_LENGTH);
+        if (header.length == 0) {
+            return "closed";
+        }
+        final byte[] body = in.readNBytes(
+                ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt());
+        final byte type = header[FRAME_TYPE_OFFSET];
+        final String stream = HEX.formatHex(header, Integer.BYTES, FRAME_TYPE_OFFSET);
+        final String shown = HEX.formatHex(body, 0, type == CLOSE ? Integer.BYTES : body.length);
+        return String.join(" ", stream, HEX.toHexDigits(type), shown).strip();
     }
 
     private String receive() throws IOException {

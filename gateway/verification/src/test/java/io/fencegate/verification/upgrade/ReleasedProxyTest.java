@@ -7,6 +7,7 @@ import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.assembly.config.Settings;
 import io.fencegate.verification.SharedClassData;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * The proxy gives the replies that {@code released/e52a50a0/record-proxy} recorded. It may add commands, optional
- * arguments, keys of maps and lines of INFO, and may change the text after an error's verdict.
+ * The proxy gives the replies and relay frames that each release's {@code record-proxy} recorded. It may add commands,
+ * optional arguments, keys of maps and lines of INFO, and may change the text after an error's verdict.
  */
 @Tag("system")
 @ExtendWith(SharedClassData.class)
@@ -35,25 +36,30 @@ class ReleasedProxyTest {
 
     @Test
     void everyRecordedRequestGetsItsReply(@TempDir final Path directory) throws Exception {
-        final List<String> transcript = Files.readAllLines(Path.of("released/e52a50a0/proxy.txt"));
+        try (LocalDeployment stage = LocalDeployment.open(directory, "unused");
+                ProxyDialogue dialogue = new ProxyDialogue(startProxies(stage))) {
+            assertReplies(dialogue, Path.of("released/e52a50a0/proxy.txt"));
+            assertReplies(dialogue, Path.of("released/1da1b4e5/proxy.txt"));
+        }
+    }
+
+    private static void assertReplies(final ProxyDialogue dialogue, final Path file) throws IOException {
+        final List<String> transcript = Files.readAllLines(file);
         final int[] requests = IntStream.range(0, transcript.size())
                 .filter(line -> transcript.get(line).startsWith("> "))
                 .toArray();
         final List<String> changes = new ArrayList<>();
-        try (LocalDeployment stage = LocalDeployment.open(directory, "unused");
-                ProxyDialogue dialogue = new ProxyDialogue(startProxies(stage))) {
-            for (final int line : requests) {
-                final String request = transcript.get(line).substring(2);
-                final String recorded = transcript.get(line + 1).substring(2);
-                final String reply = dialogue.reply(request);
-                if (!isCompatible(request, recorded, reply)) {
-                    changes.add("%nline %d: %s%n  was %s%n  now %s".formatted(line + 1, request, recorded, reply));
-                }
+        for (final int line : requests) {
+            final String request = transcript.get(line).substring(2);
+            final String recorded = transcript.get(line + 1).substring(2);
+            final String reply = dialogue.reply(request);
+            if (!isCompatible(request, recorded, reply)) {
+                changes.add("%nline %d: %s%n  was %s%n  now %s".formatted(line + 1, request, recorded, reply));
             }
         }
 
         assertNotEquals(0, requests.length);
-        assertEquals(List.of(), changes);
+        assertEquals(List.of(), changes, file.toString());
     }
 
     @ParameterizedTest
