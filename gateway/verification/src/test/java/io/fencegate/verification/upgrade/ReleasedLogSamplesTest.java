@@ -1,12 +1,10 @@
 package io.fencegate.verification.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.process.ServerProcess;
 import io.fencegate.client.connection.FencegateConnection;
-import io.fencegate.core.grant.Ticket;
 import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.verification.harness.Await;
 import java.io.IOException;
@@ -14,11 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.Yaml;
 
 /** What release e52a50a0 stored, as {@code released/e52a50a0/record-data} describes, opens whole and goes on working. */
 @Tag("system")
@@ -111,32 +107,6 @@ class ReleasedLogSamplesTest extends ReleasedSamples {
                 () -> call("", "stat", "sequencer", "--json").contains("\"featureLevel\":" + FeatureLevel.SUPPORTED));
     }
 
-    /** Repeats each recorded command, and compares each field that the release printed; others may have been added. */
-    private void assertOutputs(final String... options) throws IOException {
-        final String recorded = Files.readString(directory.resolve("outputs.txt"));
-        for (final String section : recorded.substring(2).split("\n\\$ ")) {
-            final String command = section.lines().findFirst().orElseThrow();
-            final String[] args = Stream.concat(Stream.of((command + " --json").split(" ")), Stream.of(options))
-                    .toArray(String[]::new);
-            final List<Map<String, Object>> expected = objects(section.lines().skip(1));
-            // The release did not list a kept resource before its first record.
-            final List<Map<String, Object>> found =
-                    objects(call("", args).lines().filter(line -> !line.startsWith("{\"resource\":\"marked\",")));
-
-            assertFalse(expected.isEmpty(), command);
-            assertEquals(expected.size(), found.size(), command);
-            for (int i = 0; i < expected.size(); i++) {
-                expected.get(i).remove("remainingMs");
-                found.get(i).keySet().retainAll(expected.get(i).keySet());
-            }
-            assertEquals(expected, found, command);
-        }
-    }
-
-    private static List<Map<String, Object>> objects(final Stream<String> lines) {
-        return lines.map(line -> new Yaml().<Map<String, Object>>load(line)).toList();
-    }
-
     private void assertHoldersGoOn() throws IOException {
         assertRefused("TRIMMED", "", "read", "trimmed", "--from-offset=2");
         assertRefused("TRIMMED", "", "read", "plain", "--from-offset=1");
@@ -177,14 +147,5 @@ class ReleasedLogSamplesTest extends ReleasedSamples {
                 "--check-wait=60s");
         return Programs.fencegate(
                 exitCode, "", Stream.concat(args, Stream.of(options)).toArray(String[]::new));
-    }
-
-    private String upToTheEndOf(final String recorded) throws IOException {
-        final List<String> rows = Files.readAllLines(directory.resolve(recorded));
-        return "--to=" + rows.get(rows.size() - 1).split(",")[0];
-    }
-
-    private static long token(final String ticket) {
-        return Ticket.parse(ticket.strip()).token();
     }
 }

@@ -74,7 +74,7 @@ class RollingUpgradeTest {
 
     @Test
     void fromTheFirstReleaseNoLeaseOrWriteIsLostAndADowngradedNodeStops() throws Exception {
-        build("a5046f1b");
+        release = Programs.build("a5046f1b", buildDirectory);
         members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
@@ -192,7 +192,7 @@ class RollingUpgradeTest {
             ChildProcess[] nodes, ChildProcess[] gateways, String endpoints, String channel, String aeron) {}
 
     private Clusters startClusters(final String commit) throws Exception {
-        build(commit);
+        release = Programs.build(commit, buildDirectory);
         members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
@@ -235,30 +235,11 @@ class RollingUpgradeTest {
         }
     }
 
-    /** The system property {@code release.COMMIT} may name a checkout of the commit that is built already. */
-    private void build(final String commit) throws Exception {
-        release = Path.of(System.getProperty("release." + commit, buildDirectory.toString()));
-        if (release.equals(buildDirectory)) {
-            Programs.run("released/build", release.toString(), commit);
-        }
-    }
-
     /** Only this member loses the early records, so it counts other offsets than its peers. */
     private void retainOnRelease(final int node, final long position) throws Exception {
         final String member = GatewayDirectory.member(stage.directory(), node).toString();
-        runRelease("journal", "checkpoint", member);
-        runRelease("journal", "retain", member, "--before=" + position);
-    }
-
-    private void runRelease(final String... args) throws Exception {
-        final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + release.resolve("tuning/jvm/required.args"),
-                "-cp",
-                release + "/gateway/app/target/lib/*",
-                Fencegate.class.getName()));
-        command.addAll(List.of(args));
-        Programs.run(command.toArray(String[]::new));
+        Programs.runRelease(release, "journal", "checkpoint", member);
+        Programs.runRelease(release, "journal", "retain", member, "--before=" + position);
     }
 
     /** Upgrades a follower, and leaves it as the only candidate: the other follower's log is shorter. */
@@ -440,11 +421,10 @@ class RollingUpgradeTest {
         return launch(Stream.of(args).limit(2).collect(Collectors.joining()), isReleased, main);
     }
 
-    /** The JVM takes the last class path that it is given. */
     private ChildProcess launch(final String name, final boolean isReleased, final List<String> main) {
         final List<String> command = new ArrayList<>(main);
         if (isReleased) {
-            command.addAll(0, List.of("-cp", release + "/gateway/app/target/lib/*:target/test-classes"));
+            command.addAll(0, Programs.classPathOf(release));
         }
         return stage.launchWorker(name, ChildProcess.flags(), command);
     }
