@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,7 @@ class FullDiskStartTest {
     @Tag("full")
     void theInitOfAMemberWaitsInsteadOfFailing() throws Exception {
         final String members = "--set=gateway.members=127.0.0.1:13140,127.0.0.2:13140,127.0.0.3:13140";
-        try (Spawned init = start("init", "--node=1", members)) {
+        try (Spawned init = start("init", "--node=1", members, "--set=journal.durability=replicated")) {
             init.awaitErr("the disk is full: dir=" + volume);
 
             remount("size=1g");
@@ -95,8 +96,9 @@ class FullDiskStartTest {
         assertTrue(err.startsWith("fencegate: the disk is full: dir=" + volume + " freeBytes="), err);
     }
 
-    private Spawned start(final String command, final String nodes, final String setting) throws IOException {
-        return Spawned.start(directory, command, nodes, setting, "--dir=" + volume);
+    private Spawned start(final String... args) throws IOException {
+        final Stream<String> all = Stream.concat(Stream.of(args), Stream.of("--dir=" + volume));
+        return Spawned.start(directory, all.toArray(String[]::new));
     }
 
     private void remount(final String options) throws Exception {
