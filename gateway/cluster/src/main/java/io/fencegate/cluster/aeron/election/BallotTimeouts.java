@@ -39,14 +39,15 @@ public final class BallotTimeouts {
     /** Called at the end of each duty cycle, with the duration of a sync if the disk is slow, and otherwise 0. */
     public void onDutyCycle(final long electionState, final long slowSyncNs) {
         final boolean isCandidate = electionState == ElectionState.CANDIDATE_BALLOT.code();
+        final boolean isVoter = electionState == ElectionState.FOLLOWER_BALLOT.code();
         if (electionState == ElectionState.CLOSED.code()) {
             ballots = 0;
         } else if (isCandidate && !wasCandidate) {
             ballots = Math.min(ballots + 1, BALLOTS_BEFORE_DOUBLING + DOUBLINGS_MAX);
         }
         wasCandidate = isCandidate;
-        final int doublings = isCandidate ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
+        final int doublings = isCandidate || isVoter ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
         final long timeoutNs = (candidateTimeoutNs << doublings) + SYNCS_PER_BALLOT * slowSyncNs;
-        consensus.electionTimeoutNs(electionState == ElectionState.FOLLOWER_BALLOT.code() ? 2 * timeoutNs : timeoutNs);
+        consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs : timeoutNs);
     }
 }

@@ -82,6 +82,18 @@ class BallotTimeoutsTest {
         assertEquals(250, consensus.electionTimeoutNs());
     }
 
+    @Test
+    void aVoterOutlastsItsCandidateHoweverManyBallotsHaveFailed() {
+        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
+        final BallotTimeouts ballots = new BallotTimeouts(consensus);
+        for (int failed = 0; failed < 8; failed++) {
+            ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+            final long ofCandidateNs = consensus.electionTimeoutNs();
+            ballots.onDutyCycle(ElectionState.FOLLOWER_BALLOT.code(), 0);
+            assertEquals(2 * ofCandidateNs, consensus.electionTimeoutNs(), "failed=" + failed);
+        }
+    }
+
     private static Runnable adjustmentOf(final ElectionFixture member) {
         final BallotTimeouts ballots = new BallotTimeouts(member.context());
         return () -> ballots.onDutyCycle(member.state().code(), 0);
