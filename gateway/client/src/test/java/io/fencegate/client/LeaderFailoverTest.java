@@ -2,9 +2,11 @@ package io.fencegate.client;
 
 import static io.fencegate.client.ScriptedReplays.begun;
 import static io.fencegate.client.ScriptedReplays.ended;
+import static io.fencegate.client.ScriptedReplays.noResources;
 import static io.fencegate.client.ScriptedReplays.record;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +14,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.fetch.PendingList;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.grant.Grant;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +131,46 @@ class LeaderFailoverTest {
     }
 
     @Test
+    void aLeaderIsUnreachableWhileItsResponseIsOverdue() {
+        final ScriptedGateway leader = member(0, null);
+        final FencegateClient client = client(200, CALL_MS);
+        client.open(grant(client)).write(new byte[] {7});
+        leader.helloRefusal.set(Verdict.RECOVERING);
+        leader.pauseSessions(true);
+
+        final PendingRead read = new PendingRead(client, "orders");
+        pollUntil(client, () -> read.poll() == null && "gateway".equals(client.unreachableServer()));
+
+        leader.pauseSessions(false);
+        pollUntil(client, () -> read.poll() != null);
+        assertNull(client.unreachableServer());
+    }
+
+    @Test
+    void aLeaderIsUnreachableWhileItsListingIsOverdue() {
+        final ScriptedGateway leader = member(0, null);
+        final ScriptedReplays listings = replays(0);
+        listings.script.add(List.of(noResources(1), noResources(2)));
+        listings.mayEnd = () -> false;
+        final FencegateClient client = client(200, CALL_MS);
+        final PendingList first = new PendingList("", "", 1);
+        first.attach(client.fetchLinks());
+        pollUntil(client, () -> leader.hellos.get() > 0 && !seeksLeader(first));
+        leader.helloRefusal.set(Verdict.RECOVERING);
+        pollUntil(client, () -> {
+            listings.work();
+            return first.isEnded();
+        });
+        assertNull(client.unreachableServer());
+
+        final PendingList second = new PendingList("", "", 1);
+        second.attach(client.fetchLinks());
+
+        pollUntil(client, () -> "gateway".equals(client.unreachableServer()));
+        pollUntil(client, () -> seeksLeader(second));
+    }
+
+    @Test
     void withoutALeaderTheFailureNamesEachMember() {
         final ScriptedGateway first = member(0, null);
         member(1, Verdict.RECOVERING);
@@ -193,6 +237,17 @@ class LeaderFailoverTest {
         assertEquals(
                 List.of(List.of(0L), List.of(20L), List.of(30L)),
                 replays.stream().map(member -> member.asked).toList());
+    }
+
+    private static boolean seeksLeader(final PendingList listing) {
+        return listing.unreachable().getMessage().contains("No gateway member leads");
+    }
+
+    private static void pollUntil(final FencegateClient client, final BooleanSupplier condition) {
+        Await.until(() -> {
+            client.poll();
+            return condition.getAsBoolean();
+        });
     }
 
     private ScriptedGateway member(final int index, final Verdict helloRefusal) {

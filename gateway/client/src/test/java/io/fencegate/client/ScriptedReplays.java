@@ -15,6 +15,7 @@ import io.fencegate.codecs.wire.ReplayEndedEncoder;
 import io.fencegate.codecs.wire.ReplayOffsetEncoder;
 import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
+import io.fencegate.codecs.wire.ResourcesEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import java.nio.charset.StandardCharsets;
@@ -115,6 +116,17 @@ final class ScriptedReplays implements AutoCloseable {
                 .positionFirst(verdict == Verdict.TRIMMED ? 99 : 0)
                 .verdict((short) verdict.code());
         return bytes(buffer, ended.encodedLength());
+    }
+
+    /** A page of a listing that has no entries, and is the last. */
+    static byte[] noResources(final long correlationId) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final ResourcesEncoder page = new ResourcesEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .correlationId(correlationId)
+                .verdict((short) Verdict.FOUND.code())
+                .putEntries(new byte[0], 0, 0);
+        return bytes(buffer, page.encodedLength());
     }
 
     private static byte[] bytes(final UnsafeBuffer buffer, final int bodyLength) {

@@ -293,12 +293,12 @@ public final class FetchLink implements AutoCloseable {
     }
 
     boolean isMissed() {
-        return !isEstablished && !requests.isEmpty();
+        return (!isEstablished || isOverdue) && !requests.isEmpty();
     }
 
     /** Returns why there may be no response, to append to the details of a timeout. */
     String outage() {
-        return finder != null && !isEstablished
+        return finder != null && (!isEstablished || isOverdue)
                 ? " " + lossReason + finder.report()
                 : (gateway.endpoint() == null ? " " : " endpoint=" + gateway.endpoint() + " ") + lossReason;
     }

@@ -345,9 +345,9 @@ public final class GatewayLink implements AutoCloseable {
         return !isSessionMissed;
     }
 
-    /** Returns whether a session is needed, and the gateway has neither started nor refused one. */
+    /** Returns whether a session is needed, and the gateway neither responds in one nor has refused one. */
     public boolean isMissed() {
-        return session() == null && refusal() == null && isNeeded();
+        return (session() == null || session.isOverdue()) && refusal() == null && isNeeded();
     }
 
     private int connect(final long nowNs) {
