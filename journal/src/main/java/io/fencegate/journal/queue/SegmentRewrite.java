@@ -1,5 +1,6 @@
 package io.fencegate.journal.queue;
 
+import io.fencegate.codecs.internal.LostBlocks;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.RecordView;
@@ -15,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Rewrites, unchanged, the data that is not known to be synced. After a failed sync the kernel may mark pages clean
  * that never reached the disk. They read back correctly, but the next sync skips them unless they are written again.
+ * {@link LostBlocks} handles the pages for which that is not enough.
  *
  * <p>Not thread-safe. Requires the writer lock.
  */
@@ -32,7 +34,7 @@ public final class SegmentRewrite {
     }
 
     /**
-     * Rewrites the segments that hold records above the synced position. The caller then syncs them.
+     * Rewrites and syncs the segments that hold records above the synced position.
      *
      * @param generation a generation that is not being appended to
      */
@@ -57,6 +59,7 @@ public final class SegmentRewrite {
     }
 
     private void rewrite(final Path path) throws IOException {
+        long writtenEnd = 0;
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             final long end = channel.size();
             long offset = 0;
@@ -68,10 +71,13 @@ public final class SegmentRewrite {
                 // Unwritten space reads as zeros whether or not it was synced.
                 if (FileBytes.usedIn(window, length) > 0) {
                     write(channel, offset);
+                    writtenEnd = offset + length;
                 }
                 offset += length;
             }
+            channel.force(true);
         }
+        LostBlocks.repair(path, 0, writtenEnd);
     }
 
     private void write(final FileChannel channel, final long offset) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.cluster.aeron.files.DirectoryCheck;
 import io.fencegate.cluster.integrity.CommitMark;
+import io.fencegate.codecs.internal.LostBlocks;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class FailedSyncTest {
+    private static final int BLOCK_LENGTH = 4096;
     private static final int FRAME_HEADER_LENGTH = 32;
     private static final int PATTERN_LENGTH = 24;
     private static final RecoveryHandler IGNORE = new RecoveryHandler() {
@@ -141,6 +143,34 @@ class FailedSyncTest {
         }
         final byte[] log = cached.get(killed.resolve("archive/0-0.rec"));
         assertStopsAt(Arrays.copyOfRange(log, FRAME_HEADER_LENGTH, FRAME_HEADER_LENGTH + PATTERN_LENGTH));
+    }
+
+    @Test
+    void anAppendToALostBlockOfZerosReachesTheDisk() throws IOException {
+        final Path file = disk.files().resolve("zeros");
+        final byte[] text = "a frame that ends in zeros".getBytes(StandardCharsets.UTF_8);
+        final int end = BLOCK_LENGTH + FRAME_HEADER_LENGTH;
+        Files.write(file, new byte[BLOCK_LENGTH]);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.allocate(1), 4 * BLOCK_LENGTH);
+            channel.force(true);
+            disk.refuse(text);
+            channel.write(ByteBuffer.allocate(end).put(0, text), 0);
+            channel.write(ByteBuffer.wrap(text), BLOCK_LENGTH);
+            assertThrows(IOException.class, () -> channel.force(false));
+            disk.recover();
+            channel.write(ByteBuffer.allocate(end).put(0, text), 0);
+            channel.force(true);
+        }
+
+        LostBlocks.repair(file, 0, end);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(text), end);
+            channel.force(false);
+        }
+        disk.restorePower();
+
+        assertArrayEquals(text, Arrays.copyOfRange(Files.readAllBytes(file), end, end + text.length));
     }
 
     private void assertStopsAt(final byte[] startOfEveryLog) {

@@ -75,10 +75,10 @@ public final class DirectoryCheck {
         } else if (logEnd > 0 && !copy.exists()) {
             throw new CorruptFileException(index, "lists no term, but the archive has a log");
         }
+        rewriteUnsynced(cluster, run);
         for (final RecordingScan scan : scans) {
             scan.eraseTornFrame();
         }
-        rewriteUnsynced(cluster, run);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.fencegate.cluster.aeron.files;
 
 import io.fencegate.cluster.integrity.StoredBytes;
+import io.fencegate.codecs.internal.LostBlocks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 /**
  * Writes a part of a file again, unchanged, and syncs it. After a failed sync the kernel may mark pages clean that never
  * reached the disk. They read back correctly, but later syncs skip them unless they are written again.
+ * {@link LostBlocks} handles the pages for which that is not enough.
  */
 final class FileRewrite {
     private static final int PAGE_LENGTH = 4096;
@@ -41,5 +43,6 @@ final class FileRewrite {
             }
             channel.force(true);
         }
+        LostBlocks.repair(file, from, to);
     }
 }

@@ -55,8 +55,12 @@ final class RecordingScan {
         if (tornLength == 0) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(recording.segment(archive, position), StandardOpenOption.WRITE)) {
-            channel.position(position - recording.segmentBase(position));
+        final Path segment = recording.segment(archive, position);
+        final long offset = position - recording.segmentBase(position);
+        // Appends will reuse these blocks. Once they hold zeros, a failed write of them can no longer be detected.
+        FileRewrite.rewrite(segment, offset, offset + tornLength);
+        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+            channel.position(offset);
             final ByteBuffer zeros = ByteBuffer.allocate(tornLength);
             while (zeros.hasRemaining()) {
                 channel.write(zeros);
