@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 public final class DataDisk {
     private static final int PAGE_LENGTH = 4096;
 
+    /** An empty file, from a failure for lack of space until the next start. */
+    private static final String FAILURE_MARK = "disk.full";
+
     /** ENOSPC, EDQUOT, and a journal that has no segment left. */
     private static final Pattern NO_SPACE =
             Pattern.compile("No space left on device|[Qq]uota exceeded|the disk is full");
@@ -63,7 +66,27 @@ public final class DataDisk {
         return freeBytes() < freeBytesNeeded;
     }
 
-    /** Returns the error to end with if a lack of space explains a failure. Its exit code asks for a restart. */
+    /** Returns whether the last run has ended for lack of space. */
+    boolean hasFailed() {
+        return Files.exists(directory.resolve(FAILURE_MARK));
+    }
+
+    void markFailed(final boolean hasFailed) {
+        try {
+            if (hasFailed) {
+                Files.createFile(directory.resolve(FAILURE_MARK));
+            } else {
+                Files.deleteIfExists(directory.resolve(FAILURE_MARK));
+            }
+        } catch (final IOException ignored) {
+            // A disk that is too full for the mark holds the next start back by itself.
+        }
+    }
+
+    /**
+     * Returns the error to end with if a lack of space explains a failure, and then marks the directory. The exit code
+     * asks for a restart.
+     */
     Optional<CommandException> explain(final ExitCode exitCode, final String failure) {
         final boolean isUnexplained = exitCode == ExitCode.IMPOSSIBLE || exitCode == ExitCode.LOST;
         final boolean isFailedWrite = NO_SPACE.matcher(failure).find()
@@ -71,6 +94,7 @@ public final class DataDisk {
         if (!isFailedWrite && !(isUnexplained && freeBytes() < freeBytesMin)) {
             return Optional.empty();
         }
+        markFailed(true);
         final String cause = isNearlyFull()
                 ? "the disk is full: "
                 : "a file could not be written, as when the disk was full for a moment, or its quota, its inodes or"

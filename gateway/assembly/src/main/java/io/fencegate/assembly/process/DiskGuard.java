@@ -22,8 +22,8 @@ public final class DiskGuard {
     private static final long NOTICE_INTERVAL_MS = TimeUnit.MINUTES.toMillis(1);
 
     /**
-     * A nearly full disk only delays the start, because holders need running members to trim their data. The systemd
-     * units allow one start a minute on average.
+     * A nearly full disk only delays a start that follows such a failure, because holders need running members to trim
+     * their data. The systemd units allow one start a minute on average.
      */
     private static final long START_DELAY_MS = TimeUnit.SECONDS.toMillis(70);
 
@@ -65,6 +65,7 @@ public final class DiskGuard {
      * @throws CommandException LOST instead of a failure that a full disk explains
      */
     public <T> T start(final Supplier<T> start) {
+        disks.forEach(disk -> disk.markFailed(false));
         try {
             return start.get();
         } catch (final Components.StoppedException stopped) {
@@ -93,7 +94,9 @@ public final class DiskGuard {
                 final String lack = disk.isNearlyFull() ? "" : ", by its quota or its inodes";
                 return Optional.of("the disk is full" + lack + ": " + disk + "; waiting for free space");
             }
-            if (disk.isNearlyFull() && waitedMs < START_DELAY_MS) {
+            if (disk.isNearlyFull()
+                    && waitedMs < START_DELAY_MS
+                    && disks.stream().anyMatch(DataDisk::hasFailed)) {
                 return Optional.of("the disk is nearly full: " + disk + "; waiting up to "
                         + TimeUnit.MILLISECONDS.toSeconds(START_DELAY_MS - waitedMs) + " s for free space");
             }

@@ -112,11 +112,23 @@ class DiskGuardTest {
     @Test
     void aNearlyFullDiskKeepsStartsBelowTheUnitsLimitOfOneAMinute() {
         freeBytes = MIN;
+        guard.explain(ExitCode.USAGE, "the disk is full");
 
         awaitSpaceThatComesAfter(180_000);
 
         assertEquals(70_000, waitedMs);
         assertTrue(notices.get(0).startsWith("the disk is nearly full"), notices::toString);
+    }
+
+    @Test
+    void aNearlyFullDiskDoesNotDelayAnOrdinaryRestart() {
+        freeBytes = MIN;
+        guard.explain(ExitCode.USAGE, "the disk is full");
+        guard.start(() -> "a run that does not fail");
+
+        awaitSpaceThatComesAfter(180_000);
+
+        assertEquals(0, waitedMs);
     }
 
     private void awaitSpaceThatComesAfter(final long delayMs) {
