@@ -115,6 +115,7 @@ final class BackupSteps {
         final Grant stale = partition.probe().fence(lost);
         partition.followers().close();
         lost.stop(lost.nodes(), false);
+        restoreOnStandIn();
         final Gateway restored = partition.newGateway(lost.nodes().size(), false);
         if (restored.isReplicated()) {
             try (Gateway single = partition.newTrialGateway()) {
@@ -125,6 +126,20 @@ final class BackupSteps {
             restoreInto(restored, target(), List.of());
         }
         continueFrom(restored, newest.range, stale);
+    }
+
+    /** A first attempt without the sequencer. Its record makes the real restore estimate a floor, and bind seals to it. */
+    private void restoreOnStandIn() {
+        final Path directory = Path.of(target() + "-stand-in");
+        Shell.run("mkdir", directory.toString());
+        deployment.run("keygen", directory.resolve("seal.key"));
+        deployment.run(
+                "restore",
+                newest.directory,
+                "--dir",
+                directory,
+                "--set=journal.segment.length=1m",
+                "--set=journal.free.floor=0");
     }
 
     /** Starts a gateway that has a new token floor and only a range of the records. It must refuse the stale grant. */
