@@ -142,6 +142,16 @@ def silent_proxy(run: Run) -> None:
 
 
 @scenario
+def slow_commit(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    client = run.client(run.servers.url(relay.port))
+    client.call("lock", name)
+    relay.append_delay = 4
+    equal(client.call("write", name, payloads=["once"]), 0)
+    equal(relay.appends, 1)
+
+
+@scenario
 def acquire_that_a_proxy_delays(run: Run) -> None:
     relay, name = run.relay(), run.name
     client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")

@@ -101,6 +101,8 @@ class Relay(socketserver.ThreadingTCPServer):
         self.secrets: list[bytes] = []  # If there are any, only these log in, each in place of the real one.
         self.refusals = 0
         self.is_silent = False
+        self.append_delay = 0.0  # In seconds, as if commits were slow.
+        self.appends = 0
         self.dropped_replies: list[bytes] = []
         self.flowing = threading.Event()  # Requests wait while it is clear.
         self.flowing.set()
@@ -127,8 +129,11 @@ class Relay(socketserver.ThreadingTCPServer):
                 if source is request:
                     loss = next((command for command in self.losses if command in data.upper()), None)
                     is_delayed = not self.flowing.is_set() and self.flowing.wait()
+                    if b"FG.APPEND" in data.upper():
+                        self.appends += 1
+                        time.sleep(self.append_delay)
                     proxy.sendall(self._translate_login(data))
-                    if is_delayed:
+                    if is_delayed and b"FG." in data.upper():
                         self.delayed_replies.append(proxy.recv(65536))
                 elif loss:
                     with suppress(ValueError):

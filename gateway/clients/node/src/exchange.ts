@@ -33,8 +33,10 @@ export class Exchange {
     for (let pauseMs = 0; ; pauseMs = Math.min(Math.max(2 * pauseMs, 20), 1000, this.attemptMs)) {
       this.sentAt = now();
       const timeoutMs = Math.min(this.attemptMs + blockMs, this.deadline - this.sentAt);
+      // A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
+      const extensionMs = Math.min(this.attemptMs, this.deadline - this.sentAt - timeoutMs - this.attemptMs);
       try {
-        return (await this.pool.call(words, Math.max(timeoutMs, ATTEMPT_MIN_MS), this.signal)) as Reply;
+        return (await this.pool.call(words, Math.max(timeoutMs, ATTEMPT_MIN_MS), extensionMs, this.signal)) as Reply;
       } catch (error) {
         if (!(error instanceof FencegateError && TRANSIENT.includes(error.verdict))) {
           throw error;

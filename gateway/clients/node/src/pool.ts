@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { errorOf, type FencegateError, InDoubtError, LoginRefusedError, UnreachableError } from "./errors.js";
 import type { Host, Settings } from "./url.js";
@@ -24,12 +25,17 @@ export class Pool {
   /** It selects the proxy. */
   #moves = 0;
 
+  #probing?: Promise<boolean>;
+
   constructor(settings: Settings) {
     this.#settings = settings;
   }
 
-  /** Sends a command once. It fails with `InDoubtError` if it was sent and has no reply. */
-  async call(words: Words, timeoutMs: number, signal?: AbortSignal): Promise<unknown> {
+  /**
+   * Sends a command once. It fails with `InDoubtError` if it was sent and has no reply. The extension is added to the
+   * timeout if the proxy responds on another connection.
+   */
+  async call(words: Words, timeoutMs: number, extensionMs: number, signal?: AbortSignal): Promise<unknown> {
     signal?.throwIfAborted();
     if (this.#isClosed) {
       throw new Error("The gate is closed");
@@ -45,7 +51,7 @@ export class Pool {
         step.then(resolve, reject);
       });
     // After a blocked event loop, a reply that has arrived is read before the immediate runs.
-    const timer = setTimeout(() => setImmediate(giveUp), timeoutMs);
+    const stopTimer = this.#startTimer(connection, timeoutMs, extensionMs, () => setImmediate(giveUp));
     signal?.addEventListener("abort", giveUp);
     let isReusable = false;
     try {
@@ -63,7 +69,7 @@ export class Pool {
       isReusable = connection.isReady && isErrorReply(failure) && !(error instanceof LoginRefusedError);
       throw error;
     } finally {
-      clearTimeout(timer);
+      stopTimer();
       signal?.removeEventListener("abort", giveUp);
       this.#giveBack(connection, isReusable);
     }
@@ -74,6 +80,35 @@ export class Pool {
     this.#dropIdle();
   }
 
+  /** Returns the function that stops it. */
+  #startTimer(connection: Connection, timeoutMs: number, extensionMs: number, onTimeout: () => void): () => void {
+    const probeMs = Math.max(extensionMs, 0) / 4;
+    let isResponsive = false;
+    const onLate = (): void => {
+      if (probeMs > 0 && connection.isReady && connection.moves === this.#moves) {
+        // The commands that are late together share one probe.
+        this.#probing ??= this.#probe(probeMs).finally(() => (this.#probing = undefined));
+        void this.#probing.then((hasResponded) => (isResponsive = hasResponded));
+      }
+      timer = setTimeout(() => (timer = setTimeout(onTimeout, isResponsive ? extensionMs : 0)), probeMs);
+    };
+    let timer = setTimeout(onLate, timeoutMs - probeMs);
+    return () => {
+      clearTimeout(timer);
+    };
+  }
+
+  /** Returns whether the proxy responds on a new connection, if only with a refusal. */
+  async #probe(timeoutMs: number): Promise<boolean> {
+    const { redis } = this.#create();
+    const response = redis.connect().then(() => redis.ping());
+    try {
+      return await Promise.race([response.then(() => true, isErrorReply), sleep(timeoutMs, false, { ref: false })]);
+    } finally {
+      redis.disconnect();
+    }
+  }
+
   #take(): Connection {
     for (let idle = this.#idle.pop(); idle; idle = this.#idle.pop()) {
       if (idle.redis.status === "ready") {
@@ -81,6 +116,10 @@ export class Pool {
         return idle;
       }
     }
+    return this.#create();
+  }
+
+  #create(): Connection {
     const { host, port } = this.#host(this.#moves);
     const tls = this.#settings.tls;
     // This package logs in and repeats commands itself.

@@ -28,6 +28,7 @@ _TRANSIENT = frozenset({"UNREACHABLE", "IN_DOUBT", "RECOVERING", "NOT_OWNER", "S
 class Request(NamedTuple):
     words: tuple[Word, ...]
     timeout: float
+    extension: float  # Added to the timeout if the proxy responds on another connection.
 
 
 Operation: TypeAlias = Generator[Request | float, Any, T]
@@ -53,8 +54,10 @@ class Exchange:
         while True:
             self.sent_at = monotonic()
             timeout = min(self.attempt + block_ms / 1000, self.deadline - self.sent_at)
+            # A repeat would wait for slow commits again. Time for one attempt at the next proxy always remains.
+            extension = min(self.attempt, self.deadline - self.sent_at - timeout - self.attempt)
             try:
-                return (yield Request(words, max(timeout, _ATTEMPT_MIN)))
+                return (yield Request(words, max(timeout, _ATTEMPT_MIN), max(extension, 0)))
             except FencegateError as error:
                 if error.verdict not in _TRANSIENT:
                     raise

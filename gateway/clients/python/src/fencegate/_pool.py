@@ -21,6 +21,7 @@ else:
 
 _IDLE_MAX = 32
 _FAILURES = (redis.RedisError, OSError, asyncio.TimeoutError)
+_REFUSALS = (redis.AuthenticationError, redis.ResponseError)
 
 # The connections of the parent process. Closing them, even by garbage collection, could disturb its event loop.
 _inherited: list[object] = []
@@ -33,6 +34,7 @@ class _Pool:
         self._idle: list[tuple[int, Any]] = []
         self._owner: tuple[int, object] = (0, None)
         self._moves = 0  # It selects the proxy.
+        self._probed_at = self._heard_at = 0.0
 
     def _take(self, loop: object = None) -> tuple[int, Any]:
         if self.is_closed:
@@ -60,11 +62,21 @@ class _Pool:
         idle, self._idle = self._idle, []
         return [connection for _, connection in idle]
 
-    def _options(self, moves: int) -> dict[str, Any]:
+    def _claim_probe(self, interval: float) -> bool:
+        """Lets the commands that are late together share one probe."""
+        is_due = time.monotonic() - self._probed_at >= interval
+        if is_due:
+            self._probed_at = time.monotonic()
+        return is_due
+
+    def _was_heard(self, moves: int, since: float) -> bool:
+        return moves == self._moves and self._heard_at > since
+
+    def _options(self, moves: int, *, logs_in: bool = True) -> dict[str, Any]:
         settings = self._settings
         host, port = settings.hosts[moves % len(settings.hosts)]
         options: dict[str, Any] = {"host": host, "port": port, "socket_keepalive": True}
-        if settings.login:
+        if settings.login and logs_in:
             options["username"], options["password"] = settings.login.name, settings.login.next_secret()
         if settings.tls_files is not None:
             ca, cert, key = map(settings.tls_files.get, ("ca", "cert", "key"))
@@ -126,7 +138,7 @@ class Pool(_Pool):
                 self._on_connected(connection)
             is_sent = True
             connection.send_command(*request.words)
-            if not connection.can_read(request.timeout):
+            if not self._await_reply(moves, connection, request):
                 raise TimeoutError
             reply = connection.read_response()
             is_reusable = True
@@ -141,10 +153,33 @@ class Pool(_Pool):
             if connection is not None and not (is_reusable and self._keep(moves, connection)):
                 connection.disconnect()
 
-    def _create(self, timeout: float) -> Any:
+    def _await_reply(self, moves: int, connection: Any, request: Request) -> bool:
+        sent_at = time.monotonic()
+        probe_timeout = request.extension / 4
+        if connection.can_read(request.timeout - probe_timeout):
+            return True
+        if request.extension and self._claim_probe(probe_timeout):
+            self._probe(probe_timeout)
+        if connection.can_read(max(sent_at + request.timeout - time.monotonic(), 0)):
+            return True
+        return self._was_heard(moves, sent_at) and bool(connection.can_read(request.extension))
+
+    def _probe(self, timeout: float) -> None:
+        connection = self._create(timeout, is_probe=True)
+        try:
+            with suppress(*_FAILURES):
+                with suppress(*_REFUSALS):
+                    connection.send_command("PING")
+                    connection.read_response()
+                self._heard_at = time.monotonic()
+        finally:
+            connection.disconnect()
+
+    def _create(self, timeout: float, *, is_probe: bool = False) -> Any:
         kind: Any = redis.Connection if self._settings.tls_files is None else redis.SSLConnection
-        limit = self._settings.timeout / 3
-        return kind(**self._options(self._moves), socket_timeout=limit, socket_connect_timeout=min(timeout, limit))
+        limit = timeout if is_probe else self._settings.timeout / 3
+        options = self._options(self._moves, logs_in=not is_probe)
+        return kind(**options, socket_timeout=limit, socket_connect_timeout=min(timeout, limit))
 
     def close(self) -> None:
         self.is_closed = True
@@ -178,16 +213,15 @@ class AsyncPool(_Pool):
         try:
             if connection is not None and moves != self._moves:
                 await _disconnect(connection)
-            async with _timeout(request.timeout):
+            end = asyncio.get_running_loop().time() + request.timeout
+            async with _timeout(request.timeout) as limit:
                 if connection is None or moves != self._moves:
-                    kind: Any = redis.asyncio.SSLConnection
-                    kind = redis.asyncio.Connection if self._settings.tls_files is None else kind
-                    moves, connection = self._moves, kind(**self._options(self._moves), socket_timeout=None)
+                    moves, connection = self._moves, self._create()
                     await connection.connect()
                     self._on_connected(connection)
                 is_sent = True
                 await connection.send_command(*request.words)
-                reply = await connection.read_response()
+                reply = await self._read_reply(moves, connection, request, limit, end)
             is_reusable = True
             return reply
         except redis.DataError as invalid:
@@ -199,6 +233,46 @@ class AsyncPool(_Pool):
         finally:
             if connection is not None and not (is_reusable and self._keep(moves, connection)):
                 await _disconnect(connection)
+
+    async def _read_reply(self, moves: int, connection: Any, request: Request, limit: Any, end: float) -> Any:
+        """Postpones the `limit`, which expires at the loop's time `end`, if the proxy responds to a probe."""
+        loop = asyncio.get_running_loop()
+        sent_at = time.monotonic()
+        probe_timeout = request.extension / 4
+
+        async def extend() -> None:
+            if self._claim_probe(probe_timeout):
+                await self._probe(probe_timeout)
+            else:
+                await asyncio.sleep(probe_timeout)
+            if self._was_heard(moves, sent_at):
+                with suppress(RuntimeError):  # It has just expired.
+                    (limit.reschedule if hasattr(limit, "reschedule") else limit.update)(end + request.extension)
+
+        watchers: list[asyncio.Handle | asyncio.Task[None]] = []
+        if request.extension:
+            watchers.append(loop.call_at(end - 2 * probe_timeout, lambda: watchers.append(loop.create_task(extend()))))
+        try:
+            return await connection.read_response()
+        finally:
+            for watcher in watchers:
+                watcher.cancel()
+
+    async def _probe(self, timeout: float) -> None:
+        connection = self._create(is_probe=True)
+        try:
+            with suppress(*_FAILURES):
+                with suppress(*_REFUSALS):
+                    async with _timeout(timeout):
+                        await connection.send_command("PING")
+                        await connection.read_response()
+                self._heard_at = time.monotonic()
+        finally:
+            await _disconnect(connection)
+
+    def _create(self, *, is_probe: bool = False) -> Any:
+        kind: Any = redis.asyncio.Connection if self._settings.tls_files is None else redis.asyncio.SSLConnection
+        return kind(**self._options(self._moves, logs_in=not is_probe), socket_timeout=None)
 
     async def close(self) -> None:
         self.is_closed = True
