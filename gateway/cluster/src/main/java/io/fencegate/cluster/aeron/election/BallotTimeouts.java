@@ -20,6 +20,9 @@ import io.aeron.cluster.ElectionState;
 public final class BallotTimeouts {
     private static final int SYNCS_PER_BALLOT = 3;
 
+    /** {@link NominationDelays} takes a fifth of this for a slot, in which a candidate must have synced its vote. */
+    private static final int SYNCS_PER_CANVASS = 8;
+
     /** A split vote is no sign of a slow disk. */
     private static final int BALLOTS_BEFORE_DOUBLING = 2;
 
@@ -47,7 +50,8 @@ public final class BallotTimeouts {
         }
         wasCandidate = isCandidate;
         final int doublings = isCandidate || isVoter ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
-        final long timeoutNs = (candidateTimeoutNs << doublings) + SYNCS_PER_BALLOT * slowSyncNs;
+        final int syncs = electionState == ElectionState.CANVASS.code() ? SYNCS_PER_CANVASS : SYNCS_PER_BALLOT;
+        final long timeoutNs = (candidateTimeoutNs << doublings) + syncs * slowSyncNs;
         consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs : timeoutNs);
     }
 }
