@@ -4,6 +4,7 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.FencedTransactions;
 import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -92,12 +93,21 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
             throw JoinedFence.translate(failure);
         }
         return transactions.execute(status -> {
-            join(held);
-            return work.get();
+            final TransactionFence fence = join(held);
+            boolean hasReturned = false;
+            try {
+                final T result = work.get();
+                hasReturned = true;
+                return result;
+            } finally {
+                if (!hasReturned) {
+                    fence.onWorkFailed();
+                }
+            }
         });
     }
 
-    private void join(final HeldLock held) {
+    private TransactionFence join(final HeldLock held) {
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             throw new IllegalTransactionStateException(
                     "A read-only transaction cannot be fenced, because the fence is a write. Remove readOnly.");
@@ -111,7 +121,7 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                         "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
             }
             final boolean isLocal = !(transactions.getTransactionManager() instanceof JtaTransactionManager);
-            JoinedFence.enter(dataSource, FenceTable.of(connection, isLocal), held);
+            return JoinedFence.enter(dataSource, FenceTable.of(connection, isLocal), held);
         } catch (final SQLException failure) {
             throw JoinedFence.translate(failure);
         } finally {

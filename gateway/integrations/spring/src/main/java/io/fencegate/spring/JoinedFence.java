@@ -34,14 +34,15 @@ final class JoinedFence implements TransactionSynchronization {
         return known == null ? new UncategorizedSQLException(TASK, null, failure) : known;
     }
 
-    /** Fences the current transaction, unless it has already entered the fence with this token. */
-    static void enter(final DataSource dataSource, final FenceTable table, final HeldLock held) throws SQLException {
+    /** Returns the current transaction's fence for this token, and enters it unless it has already. */
+    static TransactionFence enter(final DataSource dataSource, final FenceTable table, final HeldLock held)
+            throws SQLException {
         for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
             if (other instanceof JoinedFence earlier
                     && earlier.dataSource == dataSource
                     && earlier.name.equals(held.name())) {
                 if (earlier.fence.covers(held)) {
-                    return;
+                    return earlier.fence;
                 }
                 earlier.fence.giveWay();
             }
@@ -50,6 +51,7 @@ final class JoinedFence implements TransactionSynchronization {
         TransactionSynchronizationManager.registerSynchronization(new Exit(fence));
         TransactionSynchronizationManager.registerSynchronization(new JoinedFence(dataSource, held.name(), fence));
         fence.enter();
+        return fence;
     }
 
     @Override
@@ -59,6 +61,11 @@ final class JoinedFence implements TransactionSynchronization {
         } catch (final SQLException failure) {
             throw translate(failure);
         }
+    }
+
+    @Override
+    public void beforeCompletion() {
+        fence.beforeCompletion();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.fencegate.spring;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -35,6 +36,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -88,7 +90,56 @@ class FencedTransactionTemplateTest {
                 aSnapshotMustHaveWhatTheWorkCommittedItself("COMMIT", "DO 0");
                 aSnapshotMustHaveWhatTheWorkCommittedItself("COMMIT", "COMMIT RELEASE");
             }
+            assertAll(
+                    this::workThatFailsAfterTheCommitIsRolledBack,
+                    () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database));
+            if (kind == TestDatabase.Kind.POSTGRESQL) {
+                noLockOutlastsTheCommit(source);
+            }
         }
+    }
+
+    private void workThatFailsAfterTheCommitIsRolledBack() {
+        final long before = count();
+        final TransactionSynchronization failing = new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                fenced.run(takeOver(), () -> {
+                    increment();
+                    throw new ArithmeticException();
+                });
+            }
+        };
+        assertThrows(
+                ArithmeticException.class,
+                () -> outer.executeWithoutResult(
+                        status -> TransactionSynchronizationManager.registerSynchronization(failing)));
+        assertEquals(before, count());
+    }
+
+    /** Spring gives the fence the callbacks of the innermost transaction, whichever database that is on. */
+    private void theCommitOfAnotherManagerDoesNotCommitTheWork(final TestDatabase database) {
+        final long before = count();
+        final TransactionTemplate other =
+                new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
+        outer.executeWithoutResult(status -> {
+            other.executeWithoutResult(inner -> fenced.run(takeOver(), this::increment));
+            status.setRollbackOnly();
+        });
+        assertEquals(before, count());
+    }
+
+    /** A JPA provider may return the connection to its pool with the commit, before any callback runs. */
+    private void noLockOutlastsTheCommit(final DataSource source) {
+        final String locks = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()";
+        final PlatformTransactionManager manager = new JdbcTransactionManager(source) {
+            @Override
+            protected void doCommit(final DefaultTransactionStatus status) {
+                super.doCommit(status);
+                assertEquals(0, jdbc.queryForObject(locks, Long.class));
+            }
+        };
+        new FencedTransactionTemplate(source, manager).run(takeOver(), this::increment);
     }
 
     private void aReleasedLockKeepsItsLeaseUntilTheTransactionEnds() {

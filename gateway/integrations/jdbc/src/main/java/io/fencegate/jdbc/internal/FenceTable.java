@@ -58,6 +58,9 @@ public abstract class FenceTable {
     /** Makes a named lock that is taken outlast any commit or rollback, if the session does. */
     abstract void keepLock(long key) throws SQLException;
 
+    /** Undoes {@link #keepLock} inside the transaction that took the lock, unless that has failed. */
+    abstract void stopKeepingLock() throws SQLException;
+
     /** Runs after the transaction has ended, and leaves none open. */
     abstract void unlockAll() throws SQLException;
 

@@ -56,6 +56,9 @@ final class MariaDbTable extends FenceTable {
     void keepLock(final long key) {}
 
     @Override
+    void stopKeepingLock() {}
+
+    @Override
     void unlockAll() throws SQLException {
         while (!keysLocked.isEmpty()) {
             number("SELECT RELEASE_LOCK(" + KEY + ")", keysLocked.pop());

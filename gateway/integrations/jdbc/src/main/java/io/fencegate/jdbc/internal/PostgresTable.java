@@ -15,6 +15,8 @@ final class PostgresTable extends FenceTable {
     private static final String UPSERT =
             "INSERT INTO fencegate_fences VALUES (?, 0, 0) ON CONFLICT (resource) DO UPDATE SET ";
 
+    private static final String IN_FAILED_TRANSACTION = "25P02";
+
     private final boolean outlastsTransaction;
 
     /** The session's lock, or null. It is resolved once, because the work may change the search path. */
@@ -72,12 +74,29 @@ final class PostgresTable extends FenceTable {
     }
 
     @Override
+    void stopKeepingLock() throws SQLException {
+        try {
+            if (keyKept != null) {
+                unlockKept();
+            }
+        } catch (final SQLException failure) {
+            if (!IN_FAILED_TRANSACTION.equals(failure.getSQLState())) {
+                throw failure;
+            }
+        }
+    }
+
+    private void unlockKept() throws SQLException {
+        number("SELECT pg_advisory_unlock(?)::int", keyKept);
+        keyKept = null;
+    }
+
+    @Override
     void unlockAll() throws SQLException {
         if (keyKept != null) {
             final boolean wasAutoCommit = connection.getAutoCommit();
             connection.setAutoCommit(true);
-            number("SELECT pg_advisory_unlock(?)::int", keyKept);
-            keyKept = null;
+            unlockKept();
             connection.setAutoCommit(wasAutoCommit);
         }
     }

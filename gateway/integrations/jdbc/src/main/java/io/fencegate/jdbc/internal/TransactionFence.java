@@ -38,6 +38,7 @@ public final class TransactionFence {
     private final RetainedLease lease;
     private State state = State.NEW;
     private long nonce;
+    private boolean hasWorkFailed;
 
     private enum State {
         NEW,
@@ -113,6 +114,25 @@ public final class TransactionFence {
         state = State.PREPARED;
     }
 
+    /** Keeps {@link #exit} from committing work that began after its transaction's commit, and has thrown. */
+    public void onWorkFailed() {
+        hasWorkFailed = true;
+    }
+
+    /**
+     * Leaves the fence to the transaction's own locks if its commit is allowed, because the connection may return to
+     * its pool before {@link #exit}. A failure closes the session, or the commit could silently roll back.
+     */
+    public void beforeCompletion() {
+        try {
+            if (state == State.PREPARED) {
+                table.stopKeepingLock();
+            }
+        } catch (final SQLException failure) {
+            abort();
+        }
+    }
+
     /** Lets another fence of the same lock take over in this transaction. */
     public void giveWay() throws SQLException {
         prepareCommit();
@@ -129,7 +149,7 @@ public final class TransactionFence {
         }
         try {
             if (!hasCommitted || state != State.PREPARED) {
-                settle(hasCommitted && state == State.WORKING);
+                settle(hasCommitted && state == State.WORKING && !hasWorkFailed);
             }
             table.unlockAll();
         } catch (final SQLException | FencegateException failure) {
