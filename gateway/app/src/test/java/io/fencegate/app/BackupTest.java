@@ -128,12 +128,23 @@ class BackupTest {
     @Test
     void aRestoreWithoutAUsableRecordWarnsAndGetsAnotherFloor() throws IOException {
         assertEquals(0, backUp().exitCode());
-        Files.writeString(backups.resolve("backup-000001/restored"), "9000000000000000000 crc=0\n");
+        Files.createDirectory(backups.resolve("backup-000001/restored"));
 
         final InProcess first = restoreWithoutSequencer("", "first");
         assertTrue(first.err().contains("cannot record this restore"), first.err());
         assertTrue(stepOf(first) <= 16, first.out());
         assertNotEquals(floorOf(first), floorOf(restoreWithoutSequencer("", "second")));
+    }
+
+    @Test
+    void aDamagedRecordIsIgnoredAndReplaced() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        Files.writeString(backups.resolve("backup-000001/restored"), "9000000000000000000 crc=0\n");
+
+        final InProcess first = restoreWithoutSequencer("", "first");
+        assertTrue(first.err().contains("the record of earlier restores is damaged"), first.err());
+        assertTrue(stepOf(first) <= 16, first.out());
+        assertEquals(stepOf(first) + 4, stepOf(restoreWithoutSequencer("", "second")));
     }
 
     @Test

@@ -14,6 +14,7 @@ public final class RestoreRecord {
     static final String FILE_NAME = "restored";
 
     private static final int LENGTH_MAX = 64;
+    private static final long DAMAGED = -1;
 
     private RestoreRecord() {}
 
@@ -24,22 +25,28 @@ public final class RestoreRecord {
      */
     public static long read(final Path backup) throws IOException {
         final Path file = backup.resolve(FILE_NAME);
+        final long floor = floorIn(file);
+        if (floor == DAMAGED) {
+            throw new IOException("the record of earlier restores is damaged: file=" + file);
+        }
+        return floor;
+    }
+
+    /** Records a floor durably, unless the backup has a higher one. A damaged record is replaced. */
+    public static void raise(final Path backup, final long floor) throws IOException {
+        final Path file = backup.resolve(FILE_NAME);
+        if (floor > Math.max(0, floorIn(file))) {
+            FileCopy.writeAtomically(file, lineOf(Long.toString(floor)));
+        }
+    }
+
+    private static long floorIn(final Path file) throws IOException {
         if (Files.notExists(file)) {
             return 0;
         }
         final String text = FileCopy.readStart(file, LENGTH_MAX);
         final String digits = text.split(" ", 2)[0];
-        if (digits.isEmpty() || !text.equals(lineOf(digits))) {
-            throw new IOException("the record of earlier restores is damaged: file=" + file);
-        }
-        return Long.parseLong(digits);
-    }
-
-    /** Records a floor durably, unless the backup has a higher one. */
-    public static void raise(final Path backup, final long floor) throws IOException {
-        if (floor > read(backup)) {
-            FileCopy.writeAtomically(backup.resolve(FILE_NAME), lineOf(Long.toString(floor)));
-        }
+        return digits.isEmpty() || !text.equals(lineOf(digits)) ? DAMAGED : Long.parseLong(digits);
     }
 
     private static String lineOf(final String digits) {
