@@ -20,6 +20,13 @@ public record FloorPlan(long below, long bound, long raise, boolean isEstimate) 
      */
     public static FloorPlan of(
             final Standing standing, final FloorEvidence evidence, final boolean isSealed, final long random) {
+        if (isSealed && isRetry(standing, evidence)) {
+            // The sequencer may also have been rolled back, so this skips the step that the attempt would have used.
+            final long attempted = Math.max(
+                    evidence.later(), TokenFloors.below(standing, evidence.surviving(), evidence.floorStored()));
+            final long next = BoundFloor.above(attempted, random);
+            return new FloorPlan(attempted, next, next, true);
+        }
         final boolean hasLostTokens = TokenFloors.mayHaveLostTokens(standing, evidence.tokenReached());
         // Another partition's restore may have raised a rebuilt sequencer, which then no longer looks rebuilt.
         final boolean isEstimate = hasLostTokens || isSealed && standing.known() == null;
@@ -33,5 +40,14 @@ public record FloorPlan(long below, long bound, long raise, boolean isEstimate) 
         final long bound = BoundFloor.above(Math.max(below, standing.token()), random);
         // Left to the gateways' first reports, one raise serves all partitions that are restored together.
         return new FloorPlan(below, bound, hasLostTokens ? bound : 0, isEstimate);
+    }
+
+    /** Returns whether the recorded floor is one that this sequencer gives, and passes only when the gateway starts. */
+    private static boolean isRetry(final Standing standing, final FloorEvidence evidence) {
+        return standing.known() != null
+                && BoundFloor.is(standing.known().floor())
+                && standing.token() > evidence.surviving()
+                // With the recorded floor's own random bits.
+                && BoundFloor.above(standing.token(), evidence.later()) == evidence.later();
     }
 }

@@ -52,6 +52,31 @@ class FloorPlanTest {
     }
 
     @Test
+    void eachAttemptAtRestoringABoundPartitionTakesOneStep() {
+        final JournalEntry known = entry(BoundFloor.above(Token.of(3 * STEP, 1), 7));
+        final TokenSequence tokens = new TokenSequence();
+        tokens.onTerm(0);
+        tokens.raiseAbove(known.floor());
+        long recorded = known.floor();
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, recorded, TimeUnit.DAYS.toMillis(7));
+            final FloorPlan plan = FloorPlan.of(standing(known, tokens.peek()), evidence, true, attempt);
+            tokens.raiseAbove(plan.raise());
+            recorded = plan.bound();
+
+            assertEquals(4 + attempt, stepAfter(recorded));
+        }
+    }
+
+    @Test
+    void aRecordFromALaterStepIsNoRetry() {
+        final Standing outdated = standing(entry(BoundFloor.above(0, 7)), Token.of(STEP, 1));
+        final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, BoundFloor.above(Token.of(2 * STEP, 1), 8), 0);
+
+        assertEquals(7, stepAfter(FloorPlan.of(outdated, evidence, true, 9).bound()));
+    }
+
+    @Test
     void aRecordedRestoreShowsThatASequencerIsOutdated() {
         final long recorded = FloorPlan.of(REBUILT, BACKUP, true, 7).bound();
         final FloorEvidence evidence = new FloorEvidence(SURVIVING, 0, recorded, 0);
