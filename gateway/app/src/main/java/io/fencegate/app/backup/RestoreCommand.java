@@ -101,6 +101,9 @@ public final class RestoreCommand extends ClientCommand {
     private Path journalOfBackup;
     private long floor;
 
+    /** Those of a sequencer in other processes. */
+    private String endpoints = "";
+
     public RestoreCommand(final Terminal terminal) {
         super(terminal, Target.SEQUENCER);
     }
@@ -183,7 +186,7 @@ public final class RestoreCommand extends ClientCommand {
 
     @Override
     protected int execute(final FencegateClient client) {
-        floor = NewFloor.ofBackup(client, keyFile(), lease, journalOfBackup, terminal())
+        floor = NewFloor.ofBackup(client, endpoints, keyFile(), lease, journalOfBackup, terminal())
                 .token();
         return ExitCode.DONE.code();
     }
@@ -220,6 +223,7 @@ public final class RestoreCommand extends ClientCommand {
     private void acquireFloor(final Configuration settings, final Path own) {
         final Path directory = PartitionDirectories.outerOf(own);
         if (hasSequencer() && !StoppedSequencer.isIn(settings, directory)) {
+            endpoints = settings.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
             super.run(settings, directory);
             return;
         }

@@ -160,6 +160,8 @@ public final class StatusPorts implements AutoCloseable {
                     Version.number(),
                     "commit",
                     Version.commit().strip(),
+                    "boundFloors",
+                    "true",
                     "missing",
                     metrics.stateOfMissing(),
                     "secret",

@@ -56,6 +56,21 @@ final class RefusalText {
                 standing.known());
     }
 
+    /** Returns the error for an independent gateway that could not verify the sequencer's seals. */
+    static CommandException ofOtherBinding(final Site site, final long floor, final JournalEntry known) {
+        final boolean canFollow =
+                !site.isMember() && floor < known.floor() && site.partition().equals(known.partition());
+        return refusal(
+                "BAD_SEAL",
+                "this gateway shares its sequencer and its names with another one, and would refuse new tickets, because"
+                        + " a restore has bound seals to a token floor that only one of them has: " + own(site)
+                        + "; registered: " + EntryText.toText(known) + ". "
+                        + (canFollow
+                                ? "Start it once with --floor " + known.floor()
+                                : "Give it a sequencer of its own"),
+                known);
+    }
+
     /** Returns the error for the replacement of a serving gateway, if it lacks its second floor. */
     static CommandException ofUnfinished(final Site site, final ExitCode exitCode, final String cause) {
         return new CommandException(

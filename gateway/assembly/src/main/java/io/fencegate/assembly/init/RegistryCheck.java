@@ -4,6 +4,7 @@ import io.fencegate.assembly.registry.NewFloor;
 import io.fencegate.assembly.registry.Registry;
 import io.fencegate.assembly.registry.Site;
 import io.fencegate.assembly.registry.StoredJournal;
+import io.fencegate.assembly.secret.SealKeyFile;
 import io.fencegate.core.checkin.CheckInRules;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInSession.Phase;
@@ -13,6 +14,7 @@ import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Refusal;
 import io.fencegate.core.checkin.Server;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
@@ -101,6 +103,9 @@ final class RegistryCheck {
                 ? send(CheckIn.look(server.journal()))
                 : attempt(() -> NewFloor.look(registry, server.journal(), wait));
         if (standing.isPresent() && isLeftOut(server.journal(), standing.get().known(), intent)) {
+            if (isStarting) {
+                requireSameBinding(server, standing.get().known());
+            }
             return new Finding(server, null, null);
         }
         final boolean isDisproved =
@@ -120,6 +125,18 @@ final class RegistryCheck {
             standing = send(CheckIn.look(server.journal()));
         }
         return new Finding(server, session.refusal(), null);
+    }
+
+    /** The sequencer seals an independent gateway's grants for the registered journal, which may be null. */
+    private void requireSameBinding(final Server server, final JournalEntry known) {
+        final long floor =
+                CheckInRules.entryOf(server, site.checkIns().read(), null).floor();
+        if (known != null
+                && known.floor() != floor
+                && (BoundFloor.is(known.floor()) || BoundFloor.is(floor))
+                && SealKeyFile.configured(site.configuration()).isPresent()) {
+            throw RefusalText.ofOtherBinding(site, floor, known);
+        }
     }
 
     /** The rules let the operator declare an earlier state intact if it has every fence, but it may still lack writes. */

@@ -29,13 +29,19 @@ final class ClientRegistry implements Registry {
     private static final Duration LEASE_WAIT = Duration.ofSeconds(5);
 
     private final FencegateClient client;
+    private final String endpoints;
     private final Optional<SealKeyFile> keys;
     private final String lease;
     private Sealer sealer = Sealer.none();
 
     /** {@code lease} is the name that {@link #acquireToken} acquires. */
-    ClientRegistry(final FencegateClient client, final Optional<SealKeyFile> keys, final String lease) {
+    ClientRegistry(
+            final FencegateClient client,
+            final String endpoints,
+            final Optional<SealKeyFile> keys,
+            final String lease) {
         this.client = client;
+        this.endpoints = endpoints;
         this.keys = keys;
         this.lease = lease;
     }
@@ -72,6 +78,11 @@ final class ClientRegistry implements Registry {
     @Override
     public boolean isSealed(final Duration wait) {
         return keys.isPresent() || !client.keys().live().fingerprints().isEmpty();
+    }
+
+    @Override
+    public void requireBoundSeals() {
+        new BoundSealCheck().require(endpoints);
     }
 
     /** During a rotation the sequencer may lack some keys of the file, so this looks for one that it accepts. */

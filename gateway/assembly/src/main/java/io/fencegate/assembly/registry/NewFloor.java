@@ -61,15 +61,18 @@ public final class NewFloor {
     /**
      * Gets a floor for a backup's journal through a connected client.
      *
+     * @param endpoints the sequencer's nodes; empty if the client knows only proxies
      * @param lease the name to acquire if the sequencer has no check-ins
      */
     public static Floor ofBackup(
             final FencegateClient client,
+            final String endpoints,
             final SealKeyFile keys,
             final String lease,
             final Path journal,
             final Terminal terminal) {
-        final Registry registry = new ClientRegistry(client, Optional.of(keys).filter(SealKeyFile::exists), lease);
+        final Registry registry =
+                new ClientRegistry(client, endpoints, Optional.of(keys).filter(SealKeyFile::exists), lease);
         final StoredJournal stored = StoredJournal.in(journal);
         return fetch(
                 registry,
@@ -158,6 +161,9 @@ public final class NewFloor {
         final FloorPlan plan =
                 FloorPlan.of(standing.get(), evidence, registry.isSealed(wait), new SecureRandom().nextLong());
         requireReachable(plan.bound());
+        if (plan.bound() != 0) {
+            registry.requireBoundSeals();
+        }
         if (plan.isEstimate()) {
             notices.accept(ESTIMATE + (plan.bound() == 0 ? UNBOUND : BOUND));
         }

@@ -25,4 +25,7 @@ public interface Registry {
     default boolean isSealed(final Duration wait) {
         return false;
     }
+
+    /** Throws REFUSED if a sequencer node is known to run a release that does not bind seals to a floor. */
+    default void requireBoundSeals() {}
 }

@@ -127,6 +127,11 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         return call(registry -> registry.isSealed(wait), wait);
     }
 
+    @Override
+    public void requireBoundSeals() {
+        new BoundSealCheck().require(endpoints);
+    }
+
     /** Keeps the session alive. Call it several times a second between requests. */
     public void keepAlive() {
         if (holdsFixedPort || System.nanoTime() - polledNs > UNPOLLED_NS_MAX) {
@@ -205,7 +210,7 @@ public final class SequencerRegistry implements Registry, AutoCloseable {
         }
         if (client == null) {
             client = FencegateClient.connect(config(deadlineNs));
-            connected = new ClientRegistry(client, keys, FLOOR_LEASE);
+            connected = new ClientRegistry(client, endpoints, keys, FLOOR_LEASE);
         }
         polledNs = System.nanoTime();
         return connected;

@@ -15,6 +15,8 @@ import io.fencegate.assembly.registry.Site.Starter;
 import io.fencegate.core.checkin.CheckInSession;
 import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.Intent;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalChange;
 import io.fencegate.core.registry.JournalEntry;
@@ -63,6 +65,7 @@ class ReplacementTest {
         private long token = 100;
         private long lateFenceMs = Long.MAX_VALUE;
         private int requestsBelowLevel;
+        private boolean isSealedByEarlierRelease;
 
         Sequencer() {
             registry.enableCheckIns();
@@ -95,6 +98,16 @@ class ReplacementTest {
         @Override
         public long acquireToken(final Duration wait) {
             throw new AssertionError("this sequencer has check-ins");
+        }
+
+        @Override
+        public boolean isSealed(final Duration wait) {
+            return isSealedByEarlierRelease;
+        }
+
+        @Override
+        public void requireBoundSeals() {
+            throw new CommandException(ExitCode.REFUSED, "earlier release");
         }
 
         JournalEntry registered() {
@@ -227,6 +240,34 @@ class ReplacementTest {
         assertEquals(Floor.NONE, start(Floor.NONE, false, site));
 
         assertEquals(Intent.INDEPENDENT, site.checkIns().read().intent());
+    }
+
+    @Test
+    void anUnrelatedGatewayWithAKeyStartsOnlyWithTheFloorThatSealsAreBoundTo() {
+        final Floor bound = new Floor(BoundFloor.above(0, 7));
+        sequencer.registry.restore(new JournalEntry(Partition.WHOLE, 1, bound.token(), 0, ""));
+        final Site site = site("other", OptionalInt.empty(), Starter.GATEWAY, "seal.key.file=" + root.resolve("key"));
+        JournalIdentity.declare(site.journalConfig(site.journal()), Floor.NONE);
+        site.checkIns().update(state -> state.with(Intent.INDEPENDENT));
+
+        assertFails(ExitCode.REFUSED, "--floor " + bound.token(), () -> start(Floor.UNTOLD, false, site));
+        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD, false, single("other", Starter.GATEWAY)));
+
+        JournalIdentity.declare(site.journalConfig(site.journal()), start(bound, false, site));
+        assertEquals(bound.token(), JournalIdentity.declaredFloor(site.journal()));
+        assertEquals(Floor.UNTOLD, start(Floor.UNTOLD, false, site));
+    }
+
+    @Test
+    void aSequencerOfAnEarlierReleaseGivesOnlyFloorsThatAreNotBound() {
+        sequencer.isSealedByEarlierRelease = true;
+        final Site site = single("new", Starter.GATEWAY);
+
+        assertFails(ExitCode.REFUSED, "earlier release", () -> init(site).replace(Floor.UNTOLD, WAIT));
+        assertFalse(site.stored().exists());
+
+        sequencer.registry.restore(new JournalEntry(Partition.WHOLE, 1, 0, 0, ""));
+        assertTrue(init(site).replace(Floor.UNTOLD, WAIT).isRegistered());
     }
 
     @Test

@@ -1,0 +1,84 @@
+package io.fencegate.assembly.registry;
+
+import io.fencegate.assembly.output.CommandException;
+import io.fencegate.assembly.output.ExitCode;
+import io.fencegate.client.connection.address.GatewayDiscovery;
+import io.fencegate.client.connection.address.HostPort;
+import io.fencegate.client.connection.address.StatusQuery;
+import io.fencegate.client.connection.address.StatusReport;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Asks the sequencer's status ports whether its nodes bind seals to a floor. The feature level does not show that. A
+ * node that does not respond is no obstacle, because a recovery must work while hosts are down.
+ *
+ * <p>One thread, and one use.
+ */
+final class BoundSealCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /** The report of a silent node is null. */
+    private final Map<HostPort, CompletableFuture<StatusReport>> reports = new LinkedHashMap<>();
+
+    private final Function<HostPort, CompletableFuture<StatusReport>> query;
+
+    BoundSealCheck() {
+        this(node -> StatusQuery.start(node, TIMEOUT));
+    }
+
+    BoundSealCheck(final Function<HostPort, CompletableFuture<StatusReport>> query) {
+        this.query = query;
+    }
+
+    /**
+     * Returns unless a node is known to run an earlier release.
+     *
+     * @param endpoints some or all nodes; empty if the command knows only proxies
+     * @throws CommandException REFUSED, with the nodes to upgrade
+     */
+    void require(final String endpoints) {
+        ask(endpoints);
+        for (final CompletableFuture<StatusReport> given : List.copyOf(reports.values())) {
+            final StatusReport report = given.join();
+            if (report != null) {
+                ask(report.sequencer());
+            }
+        }
+        final List<String> outdated = reports.keySet().stream()
+                .filter(this::isOutdated)
+                .map(HostPort::toString)
+                .toList();
+        if (!outdated.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    "this journal needs a token floor that seals are bound to, but sequencer nodes run an earlier"
+                            + " release, whose tickets would all get BAD_SEAL: nodes=" + String.join(",", outdated)
+                            + "; upgrade them, and run this command again");
+        }
+    }
+
+    private void ask(final String endpoints) {
+        for (final HostPort node : nodesOf(endpoints)) {
+            reports.computeIfAbsent(node, address -> query.apply(address).exceptionally(silent -> null));
+        }
+    }
+
+    private boolean isOutdated(final HostPort node) {
+        final StatusReport report = reports.get(node).join();
+        return report != null && !report.process().containsKey("boundFloors");
+    }
+
+    private static List<HostPort> nodesOf(final String endpoints) {
+        try {
+            return endpoints.isEmpty() ? List.of() : GatewayDiscovery.nodesOf(endpoints);
+        } catch (final IllegalArgumentException onlyForAeron) {
+            // A node with such an address has no status port.
+            return List.of();
+        }
+    }
+}
