@@ -25,6 +25,7 @@ final class DiskSteps {
     private static final long HUNG_MS = 32_000;
 
     private static final int SYNC_SECONDS_MAX = 3;
+    private static final Duration SHARED_DELAY = Duration.ofMillis(700);
     private static final Duration FOREVER = Duration.ofHours(1);
 
     private final List<Member> servers;
@@ -46,6 +47,21 @@ final class DiskSteps {
     void slowEach(final Random random) {
         final int shift = random.nextInt(SYNC_SECONDS_MAX);
         onEachHost(host -> delaySyncs(host, Duration.ofSeconds(1 + (host.id() + shift) % SYNC_SECONDS_MAX), SLOW_MS));
+        slowAll();
+    }
+
+    private void slowAll() {
+        final Status before = watch.awaitHealthy();
+        terminal.printNotice("disks of all hosts");
+        servers.forEach(host -> SyncDelay.set(host.id(), SHARED_DELAY));
+        holders.awaitWrites();
+        servers.forEach(host -> SyncDelay.set(host.id(), Duration.ZERO));
+        final Status after = watch.awaitHealthy();
+        for (final String role : List.of(GATEWAY, SEQUENCER)) {
+            if (!before.of(role, "leadershipTerm").equals(after.of(role, "leadershipTerm"))) {
+                throw Checks.violation("equally slow disks have caused an election: " + before + " became " + after);
+            }
+        }
     }
 
     void hangEach() {

@@ -1,5 +1,6 @@
 package io.fencegate.verification.hosts;
 
+import io.fencegate.verification.harness.TestPython;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -36,21 +37,9 @@ class HostsIT {
         assumeNo(SyncDelay.obstacle());
 
         final Map<String, Integer> summary =
-                run("--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + python(environment));
+                run("--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + TestPython.findOrInstall(environment));
 
         assertTrue(summary.get("javaWrites") > 100 && summary.get("pythonWrites") > 100, summary::toString);
-    }
-
-    /** The system property {@code python} may name an interpreter that has redis-py; otherwise this installs one. */
-    private static String python(final Path environment) {
-        final String given = System.getProperty("python", "python3");
-        if (Holders.obstacle(given) == null) {
-            return given;
-        }
-        final String python = environment.resolve("bin/python").toString();
-        Shell.run(given, "-m", "venv", environment.toString());
-        Shell.run(python, "-m", "pip", "install", "--quiet", "redis==7.4.*");
-        return python;
     }
 
     private static void assumeNo(final String obstacle) {

@@ -1,5 +1,6 @@
 package io.fencegate.verification.upgrade;
 
+import io.fencegate.verification.harness.TestPython;
 import static io.fencegate.verification.upgrade.LoopbackHosts.THIS_RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -126,20 +127,8 @@ class RollingServerUpgradeTest {
         holders.add(launchReleased("old-direct", main, hosts.directUrl("app"), "old-direct", NEW_TLS));
         final String path = "PYTHONPATH=" + checkout.resolve("gateway/clients/python/src");
         final List<String> command = List.of(
-                "env", path, python(), "-B", "released/1da1b4e5/holder.py", hosts.tlsUrl("app"), "old-python", NEW_TLS);
+                "env", path, TestPython.findOrInstall(buildDirectory), "-B", "released/1da1b4e5/holder.py", hosts.tlsUrl("app"), "old-python", NEW_TLS);
         holders.add(ChildProcess.startCommand("old-python", dataAndLogs.resolve("log"), command));
-    }
-
-    private String python() throws Exception {
-        final String given = System.getProperty("python");
-        if (given != null) {
-            return given;
-        }
-        final Path environment = buildDirectory.resolve("venv");
-        final String python = environment.resolve("bin/python").toString();
-        Programs.run("python3", "-m", "venv", environment.toString());
-        Programs.run(python, "-m", "pip", "install", "--quiet", "redis==7.4.*");
-        return python;
     }
 
     private void everyHolderWrites() {
