@@ -1,5 +1,8 @@
 package io.fencegate.spring;
 
+import org.springframework.core.NestedRuntimeException;
+import org.springframework.transaction.TransactionStatus;
+import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -92,6 +95,7 @@ class FencedTransactionTemplateTest {
             }
             assertAll(
                     this::workThatFailsAfterTheCommitIsRolledBack,
+                    this::lateWorkThatCannotCommitIsReported,
                     () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database));
             if (kind == TestDatabase.Kind.POSTGRESQL) {
                 noLockOutlastsTheCommit(source);
@@ -115,6 +119,20 @@ class FencedTransactionTemplateTest {
                 () -> outer.executeWithoutResult(
                         status -> TransactionSynchronizationManager.registerSynchronization(failing)));
         assertEquals(before, count());
+    }
+
+    /** Spring only logs what these callbacks throw, so the test calls them itself. */
+    private void lateWorkThatCannotCommitIsReported() {
+        final Consumer<TransactionStatus> work = status -> {
+            fenced.run(takeOver(), () -> jdbc.execute("ROLLBACK"));
+            final TransactionSynchronization exit =
+                    TransactionSynchronizationManager.getSynchronizations().get(0);
+            final IllegalStateException lost = assertThrows(
+                    IllegalStateException.class, () -> exit.afterCompletion(TransactionSynchronization.STATUS_COMMITTED));
+            assertTrue(lost.getMessage().contains("may be lost"), lost::getMessage);
+        };
+        // The fence has closed the session.
+        assertThrows(NestedRuntimeException.class, () -> outer.executeWithoutResult(work));
     }
 
     /** Spring gives the fence the callbacks of the innermost transaction, whichever database that is on. */

@@ -142,18 +142,27 @@ public final class TransactionFence {
     /**
      * Ends whatever is open on the connection, and then frees the named locks and the lease. If that fails, it closes
      * the session, so that the pool's next user gets neither a lock nor statements to commit. A second call does nothing.
+     *
+     * @throws IllegalStateException if work that began in a callback of the commit may be lost
      */
     public void exit(final boolean hasCommitted) {
         if (state == State.EXITED) {
             return;
         }
+        final boolean isLateWork = hasCommitted && state == State.WORKING && !hasWorkFailed;
         try {
             if (!hasCommitted || state != State.PREPARED) {
-                settle(hasCommitted && state == State.WORKING && !hasWorkFailed);
+                settle(isLateWork);
             }
             table.unlockAll();
         } catch (final SQLException | FencegateException failure) {
             abort();
+            if (isLateWork) {
+                throw new IllegalStateException(
+                        "Fenced work that began after its transaction's commit may be lost: resource=" + name
+                                + ". Run it with REQUIRES_NEW.",
+                        failure);
+            }
         } finally {
             state = State.EXITED;
             OPEN.remove(entrant, this);
