@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Internal: the disk of a sequencer node or gateway member. It tells whether the disk is full, and whether that explains
+ * Internal: the disk of a sequencer node or gateway member. It finds whether the disk is full, and whether that explains
  * a failure.
  *
  * <p>Thread-safe.

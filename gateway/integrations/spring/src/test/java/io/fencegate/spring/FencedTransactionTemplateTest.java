@@ -1,8 +1,5 @@
 package io.fencegate.spring;
 
-import org.springframework.core.NestedRuntimeException;
-import org.springframework.transaction.TransactionStatus;
-import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -31,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.NestedRuntimeException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -38,6 +37,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -128,7 +128,8 @@ class FencedTransactionTemplateTest {
             final TransactionSynchronization exit =
                     TransactionSynchronizationManager.getSynchronizations().get(0);
             final IllegalStateException lost = assertThrows(
-                    IllegalStateException.class, () -> exit.afterCompletion(TransactionSynchronization.STATUS_COMMITTED));
+                    IllegalStateException.class,
+                    () -> exit.afterCompletion(TransactionSynchronization.STATUS_COMMITTED));
             assertTrue(lost.getMessage().contains("may be lost"), lost::getMessage);
         };
         // The fence has closed the session.

@@ -13,7 +13,17 @@ public final class TestPython {
             return given;
         }
         final Path prefix = directory.resolve("python");
-        Shell.run("micromamba", "create", "-q", "-y", "-p", prefix.toString(), "-c", "conda-forge", "python=3.12", "redis-py=7.4");
+        Shell.run(
+                "micromamba",
+                "create",
+                "-q",
+                "-y",
+                "-p",
+                prefix.toString(),
+                "-c",
+                "conda-forge",
+                "python=3.12",
+                "redis-py=7.4");
         return prefix.resolve("bin/python").toString();
     }
 }

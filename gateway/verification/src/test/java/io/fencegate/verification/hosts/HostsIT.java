@@ -1,6 +1,5 @@
 package io.fencegate.verification.hosts;
 
-import io.fencegate.verification.harness.TestPython;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
-import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.TestPython;
 import io.fencegate.verification.harness.host.Network;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,8 +35,8 @@ class HostsIT {
     void holdersKeepTheirLocksThroughFaultyDisksAndARotation(@TempDir final Path environment) {
         assumeNo(SyncDelay.obstacle());
 
-        final Map<String, Integer> summary =
-                run("--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + TestPython.findOrInstall(environment));
+        final Map<String, Integer> summary = run(
+                "--only=slow-disk,hung-disk,full-disk,rotation", "--python=" + TestPython.findOrInstall(environment));
 
         assertTrue(summary.get("javaWrites") > 100 && summary.get("pythonWrites") > 100, summary::toString);
     }

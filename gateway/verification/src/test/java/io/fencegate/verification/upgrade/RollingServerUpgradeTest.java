@@ -1,6 +1,5 @@
 package io.fencegate.verification.upgrade;
 
-import io.fencegate.verification.harness.TestPython;
 import static io.fencegate.verification.upgrade.LoopbackHosts.THIS_RELEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.testsupport.Await;
+import io.fencegate.verification.harness.TestPython;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -127,7 +127,14 @@ class RollingServerUpgradeTest {
         holders.add(launchReleased("old-direct", main, hosts.directUrl("app"), "old-direct", NEW_TLS));
         final String path = "PYTHONPATH=" + checkout.resolve("gateway/clients/python/src");
         final List<String> command = List.of(
-                "env", path, TestPython.findOrInstall(buildDirectory), "-B", "released/1da1b4e5/holder.py", hosts.tlsUrl("app"), "old-python", NEW_TLS);
+                "env",
+                path,
+                TestPython.findOrInstall(buildDirectory),
+                "-B",
+                "released/1da1b4e5/holder.py",
+                hosts.tlsUrl("app"),
+                "old-python",
+                NEW_TLS);
         holders.add(ChildProcess.startCommand("old-python", dataAndLogs.resolve("log"), command));
     }
 
