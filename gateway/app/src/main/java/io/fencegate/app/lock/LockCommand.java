@@ -375,7 +375,7 @@ public final class LockCommand extends LeasingCommand {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
                 "the lease could not be confirmed for a full time to live, so another client may"
-                        + " hold it: resource=" + name() + " ttl=" + ttl() + "; check that the sequencer is reachable",
+                        + " hold it: resource=" + name() + " ttl=" + ttl() + "; check that the sequencer is reachable, and still accepts the login",
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 }

@@ -307,7 +307,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                 || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
         if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
             terminal.printNotice(
-                    "client.signature.required=true: if the credentials are right, the server did not sign the"
+                    "check the login file first. client.signature.required=true: if the credentials are right, the server did not sign the"
                             + " login; it may be an older release, have no credentials file, or be an impostor."
                             + " gateway=auto requires a signature unless the URL has signature=optional");
         }

@@ -56,7 +56,8 @@ record Explanation(String problem, String advice) {
             case BAD_SEAL ->
                 new Explanation(
                         "The gateway cannot verify the grant's seal",
-                        "Check that the sequencer and the gateway use the same key.");
+                        "Check that the sequencer and the gateway use the same key. If the grant is from before a"
+                                + " restore or a key rotation, acquire a new lease.");
             case MALFORMED ->
                 new Explanation(
                         "The request is invalid or unsupported", "Check the arguments and the gateway's version.");

@@ -171,6 +171,9 @@ public final class LeaderSearch {
         for (final Member member : members) {
             states.add(member.name + " " + member.describe());
         }
+        if (majorityRefusal() == Verdict.WRONG_CREDENTIALS) {
+            return "The gateway refuses the login (" + states + "); its secret may be retired, or its principal removed";
+        }
         return "No gateway member leads (" + states + "); a majority, " + majority() + " of " + members.length
                 + ", must be up and reach each other";
     }

@@ -1,5 +1,6 @@
 package io.fencegate.client.session.leader;
 
+import io.fencegate.core.grant.Verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,6 +65,16 @@ class LeaderSearchTest implements MemberPort {
         assertEquals(List.of("disconnect 1"), work(1_000, 2));
         assertEquals(List.of("connect 1"), work(1_899, 2));
         assertEquals(List.of("disconnect 0"), work(1_900, 2));
+    }
+
+    @Test
+    void aRefusedLoginIsNotReportedAsALostMajority() {
+        work(0, LeaderSearch.NONE);
+        search.onLost(0, Verdict.WRONG_CREDENTIALS, MS);
+        assertTrue(search.report().startsWith("No gateway member leads"), search::report);
+
+        search.onLost(1, Verdict.WRONG_CREDENTIALS, MS);
+        assertTrue(search.report().startsWith("The gateway refuses the login"), search::report);
     }
 
     @Test
