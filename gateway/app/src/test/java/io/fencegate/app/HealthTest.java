@@ -131,8 +131,9 @@ class HealthTest {
             for (final String metric : SYNCED_METRICS) {
                 Await.slowlyUntil(() -> get("/metrics").body().contains("# TYPE " + metric + " "), () -> metric);
             }
+            final String ticket = run("acquire", "orders", "--ttl", "5m").out().strip();
             Await.slowlyUntil(
-                    () -> run("write", "orders").exitCode() == 0
+                    () -> run("write", "orders", "--ticket", ticket).exitCode() == 0
                             && matches(
                                                     "(fencegate_gateway_(?:sync|commit)_ns\\S+) [1-9]",
                                                     get("/metrics").body())
