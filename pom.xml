@@ -838,7 +838,7 @@
             <properties>
                 <groups>system</groups>
                 <tests.excluded>full</tests.excluded>
-                <!-- CombinedIT alone may take 25 minutes, and shares its JVM with the other fault tests. -->
+                <!-- The fault tests share one JVM. -->
                 <test.fork.timeout>2100</test.fork.timeout>
             </properties>
         </profile>

@@ -30,6 +30,7 @@ class DeletedMemoryTest {
     }
 
     @Test
+    @Tag("full")
     void upExitsAndItsRestartKeepsLeasesAndWrites() throws Exception {
         final Spawned up = ready(start("up", "--nodes=1"));
         final String ticket = call("", "acquire", "orders", "--ttl=1h").strip();

@@ -112,6 +112,7 @@ class ReclaimSurvivalTest {
     }
 
     @Test
+    @Tag("full")
     void aFollowerOfADeletedNameOutlivesRetentionUnlessItLagsBehind() throws IOException {
         final String[] settings = {
             "--set", "tokens.issuer=etcd", "--set", "fences.capacity=2", "--set", "journal.segment.length=1m"

@@ -74,6 +74,7 @@ class ResizeTest {
 
     @ParameterizedTest
     @CsvSource({"3, 5, 1", "1, 3, 5"})
+    @Tag("full")
     void aSequencerKeepsItsSize(final int size, final int larger, final int other) throws Exception {
         final List<Spawned> nodes = ready(startNodes(0, size, size));
         final String client = " --set client.sequencer.endpoints="

@@ -123,6 +123,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("full")
     void aTokenBelowTheGatewaysFloorIsExplainedByTheFloor() throws Exception {
         final String dir = system().toString();
         try (Spawned up = upWithoutCheckIns("--floor=9/1")) {

@@ -99,6 +99,7 @@ class ServerTest {
     }
 
     @Test
+    @Tag("full")
     void itReplacesSeparateUnitsHostByHost() throws Exception {
         final List<Spawned> units = new ArrayList<>();
         for (int host = 0; host < HOSTS; host++) {

@@ -103,6 +103,7 @@ class TimelineBackupsTest {
 
     /** An operator may copy a backup there to import it. */
     @Test
+    @Tag("full")
     void aBackupInADataDirectoryDoesNotHideItsJournal() throws IOException {
         write("data/gateway/node0/journal", 3);
         Path backup = earlier;

@@ -47,6 +47,7 @@ class UserFilesTest {
     }
 
     @Test
+    @Tag("full")
     void textThatIsNoConfigurationGetsAShortMessage() throws IOException {
         final String command = "up --print-config --dir DIR --config FILE";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class SenderFailoverTest {
     @Test
+    @Tag("full")
     void aFollowerStoresEachChangeOfSender(@TempDir final Path directory) {
         try (GatewayTestCluster cluster = GatewayTestCluster.started(directory, config -> config)) {
             write(cluster, "alice");

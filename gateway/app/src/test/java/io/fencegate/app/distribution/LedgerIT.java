@@ -81,6 +81,7 @@ class LedgerIT {
 
     @Test
     @Timeout(600)
+    @Tag("full")
     void theBalanceIsRightOnEveryProcess() throws Exception {
         install();
         startServers();

@@ -31,6 +31,7 @@ class PinnedProfileIT {
     private Path directory;
 
     @Test
+    @Tag("full")
     void aFileIsWrittenFencedReadBackAndVerified() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
         Files.write(

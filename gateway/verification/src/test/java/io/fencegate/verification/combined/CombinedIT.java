@@ -1,5 +1,7 @@
 package io.fencegate.verification.combined;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,18 +17,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code chaos combined}: its short round, or a round of random steps with {@code -Pfull}. */
+/** {@code chaos combined}: its short round, and a round of random steps. */
 @Tag("system")
 @ExtendWith(SharedClassData.class)
 class CombinedIT {
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
-    void gatewaysFollowersAndBackupsMatchTheModel() {
+    @Tag("full")
+    void gatewaysFollowersAndBackupsMatchTheModel(final boolean isRandom) {
         final String obstacle = Network.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
         // The steps of this seed include a full disk, a restore, rollbacks and a rebuild.
-        final ChaosRun run = TestForm.IS_FULL
+        final ChaosRun run = isRandom
                 ? ChaosRun.of("chaos", "combined", "--seed", "32", "--minutes", "1")
                 : ChaosRun.of("chaos", "combined", "--seed", "1");
 
@@ -51,10 +55,10 @@ class CombinedIT {
         assertTrue(summary.get("viewed") > 1_000, run::toString);
         assertTrue(summary.get("historyChanges") > 0, run::toString);
         // A random round may have no step for these.
-        assertTrue(TestForm.IS_FULL || summary.get("timeoutsSettled") > 0, run::toString);
-        assertTrue(TestForm.IS_FULL || summary.get("directoriesRefused") >= 4, run::toString);
-        assertTrue(TestForm.IS_FULL || summary.get("staleRefused") >= 4, run::toString);
+        assertTrue(isRandom || summary.get("timeoutsSettled") > 0, run::toString);
+        assertTrue(isRandom || summary.get("directoriesRefused") >= 4, run::toString);
+        assertTrue(isRandom || summary.get("staleRefused") >= 4, run::toString);
         // A random round may have durability disk, and so no ceiling.
-        assertTrue(TestForm.IS_FULL || summary.get("ceilingsApplied") > 0, run::toString);
+        assertTrue(isRandom || summary.get("ceilingsApplied") > 0, run::toString);
     }
 }

@@ -38,6 +38,7 @@ class FlipsTest {
 
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
+    @Tag("full")
     void aRecoveryThatCutsBelowTheSyncedPositionIsFoundOut() throws ReflectiveOperationException {
         final PatchedClasses classes = new PatchedClasses(List.of(
                 Patch.before(CHAIN, "judgeEnd", "{ this.syncedPosition = 0L; }"),

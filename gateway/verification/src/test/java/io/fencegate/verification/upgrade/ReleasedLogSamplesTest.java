@@ -40,6 +40,7 @@ class ReleasedLogSamplesTest extends ReleasedSamples {
     }
 
     @Test
+    @Tag("full")
     void threeSequencerNodesAndThreeGatewayMembers() throws Exception {
         unpack("members");
         for (final String member : MEMBERS) {

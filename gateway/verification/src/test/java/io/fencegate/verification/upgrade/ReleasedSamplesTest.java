@@ -44,6 +44,7 @@ class ReleasedSamplesTest extends ReleasedSamples {
     }
 
     @Test
+    @Tag("full")
     void threeSequencerNodesAndThreeGatewayMembers() throws Exception {
         unpack("members");
         final List<Path> members = Stream.of("node0", "node1", "node2")
