@@ -375,7 +375,8 @@ public final class LockCommand extends LeasingCommand {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
                 "the lease could not be confirmed for a full time to live, so another client may"
-                        + " hold it: resource=" + name() + " ttl=" + ttl() + "; check that the sequencer is reachable, and still accepts the login",
+                        + " hold it: resource=" + name() + " ttl=" + ttl()
+                        + "; check that the sequencer is reachable, and still accepts the login",
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 }

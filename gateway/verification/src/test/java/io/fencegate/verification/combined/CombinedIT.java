@@ -1,21 +1,19 @@
 package io.fencegate.verification.combined;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.verification.SharedClassData;
-import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.host.Network;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code chaos combined}: its short round, and a round of random steps. */
 @Tag("system")

@@ -172,7 +172,8 @@ public final class LeaderSearch {
             states.add(member.name + " " + member.describe());
         }
         if (majorityRefusal() == Verdict.WRONG_CREDENTIALS) {
-            return "The gateway refuses the login (" + states + "); its secret may be retired, or its principal removed";
+            return "The gateway refuses the login (" + states
+                    + "); its secret may be retired, or its principal removed";
         }
         return "No gateway member leads (" + states + "); a majority, " + majority() + " of " + members.length
                 + ", must be up and reach each other";

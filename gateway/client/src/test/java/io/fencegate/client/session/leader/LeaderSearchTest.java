@@ -1,11 +1,11 @@
 package io.fencegate.client.session.leader;
 
-import io.fencegate.core.grant.Verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.session.CallTimes;
+import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
