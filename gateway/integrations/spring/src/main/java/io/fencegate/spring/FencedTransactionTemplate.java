@@ -41,6 +41,7 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
     public FencedTransactionTemplate(final DataSource dataSource, final PlatformTransactionManager transactionManager) {
         this.dataSource = Objects.requireNonNull(dataSource, "dataSource");
         transactions = new TransactionTemplate(Objects.requireNonNull(transactionManager, "transactionManager"));
+        EnclosingTransaction.track(dataSource, transactionManager);
     }
 
     /** Creates the table of fences if it is missing, which cannot be done inside a transaction. */

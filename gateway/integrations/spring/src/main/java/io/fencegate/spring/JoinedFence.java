@@ -10,7 +10,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLStateSQLExceptionTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Checks a fence before its Spring transaction commits, keeps it raised after a rollback, and frees it. */
 final class JoinedFence implements TransactionSynchronization {
@@ -37,7 +36,7 @@ final class JoinedFence implements TransactionSynchronization {
     /** Returns the current transaction's fence for this token, and enters it unless it has already. */
     static TransactionFence enter(final DataSource dataSource, final FenceTable table, final HeldLock held)
             throws SQLException {
-        for (final TransactionSynchronization other : TransactionSynchronizationManager.getSynchronizations()) {
+        for (final TransactionSynchronization other : EnclosingTransaction.callbacksOf(dataSource)) {
             if (other instanceof JoinedFence earlier
                     && earlier.dataSource == dataSource
                     && earlier.name.equals(held.name())) {
@@ -48,8 +47,8 @@ final class JoinedFence implements TransactionSynchronization {
             }
         }
         final TransactionFence fence = new TransactionFence(table, held);
-        TransactionSynchronizationManager.registerSynchronization(new Exit(fence));
-        TransactionSynchronizationManager.registerSynchronization(new JoinedFence(dataSource, held.name(), fence));
+        EnclosingTransaction.register(dataSource, new Exit(fence));
+        EnclosingTransaction.register(dataSource, new JoinedFence(dataSource, held.name(), fence));
         fence.enter();
         return fence;
     }

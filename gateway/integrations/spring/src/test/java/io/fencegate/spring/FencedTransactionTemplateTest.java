@@ -96,7 +96,9 @@ class FencedTransactionTemplateTest {
             assertAll(
                     this::workThatFailsAfterTheCommitIsRolledBack,
                     this::lateWorkThatCannotCommitIsReported,
-                    () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database));
+                    () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database),
+                    () -> theLeaseOutlastsTheTransactionOfAnotherManager(database),
+                    this::anInnerTransactionOfTheSameManagerHasItsOwnFence);
             if (kind == TestDatabase.Kind.POSTGRESQL) {
                 noLockOutlastsTheCommit(source);
             }
@@ -136,7 +138,7 @@ class FencedTransactionTemplateTest {
         assertThrows(NestedRuntimeException.class, () -> outer.executeWithoutResult(work));
     }
 
-    /** Spring gives the fence the callbacks of the innermost transaction, whichever database that is on. */
+    /** Spring offers only the callbacks of the innermost transaction, whichever database that is on. */
     private void theCommitOfAnotherManagerDoesNotCommitTheWork(final TestDatabase database) {
         final long before = count();
         final TransactionTemplate other =
@@ -146,6 +148,43 @@ class FencedTransactionTemplateTest {
             status.setRollbackOnly();
         });
         assertEquals(before, count());
+    }
+
+    private void theLeaseOutlastsTheTransactionOfAnotherManager(final TestDatabase database) {
+        final long before = count();
+        final FencedLock lock = servers.connect().lock("nested");
+        final FencedLock rival = servers.connect().lock("nested");
+        final TransactionTemplate other =
+                new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource(database.url())));
+        outer.executeWithoutResult(status -> {
+            other.executeWithoutResult(inner -> incrementUnder(lock));
+            assertFalse(rival.tryLock());
+            other.executeWithoutResult(inner -> {
+                incrementUnder(lock);
+                inner.setRollbackOnly();
+            });
+            assertFalse(rival.tryLock());
+            incrementUnder(lock);
+        });
+        assertTrue(rival.tryLock());
+        assertEquals(before + 3, count());
+        assertTrue(TransactionSynchronizationManager.getResourceMap().isEmpty());
+    }
+
+    private void anInnerTransactionOfTheSameManagerHasItsOwnFence() {
+        final TransactionTemplate separate = new TransactionTemplate(outer.getTransactionManager());
+        separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        final FencedLock lock = servers.connect().lock("separate");
+        outer.executeWithoutResult(status -> {
+            separate.executeWithoutResult(inner -> incrementUnder(lock));
+            assertTrue(servers.connect().lock("separate").tryLock());
+        });
+    }
+
+    private void incrementUnder(final FencedLock lock) {
+        try (HeldLock held = assertDoesNotThrow(() -> lock.acquire())) {
+            fenced.run(held, this::increment);
+        }
     }
 
     /** A JPA provider may return the connection to its pool with the commit, before any callback runs. */
