@@ -32,7 +32,8 @@ public final class KeyCalls {
     }
 
     /**
-     * Adds or retires a key. This is an operator call.
+     * Adds or retires a key. This is an operator call. A node that lacks an added key exits, and this call does not
+     * check the nodes' key files; {@code fencegate sequencer keys add} does.
      *
      * @param change the change, signed with the newest live key
      * @return the live keys after the change
