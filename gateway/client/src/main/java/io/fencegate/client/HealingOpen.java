@@ -2,7 +2,12 @@ package io.fencegate.client;
 
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.core.grant.Grant;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Opens a resource, and heals its lease if the fence comes from another incarnation of the sequencer. Each heal yields
@@ -14,6 +19,8 @@ final class HealingOpen {
     /** The limit on heals in one call. */
     static final int HEALS_MAX = 3;
 
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private HealingOpen() {}
 
     static FencedWriter open(final FencegateClient client, final Grant grant) {
@@ -21,17 +28,38 @@ final class HealingOpen {
         try {
             for (int heals = 0; heals < HEALS_MAX; heals++) {
                 try {
-                    return client.open(current);
+                    return heals == 0 ? client.open(current) : openHealed(client, current);
                 } catch (final FencedException fenced) {
                     current = heal(client, current, fenced);
                 }
             }
-            return client.open(current);
+            return openHealed(client, current);
         } catch (final RuntimeException | Error unopened) {
             if (current != grant) {
                 release(client, current, unopened);
             }
             throw unopened;
+        }
+    }
+
+    private static FencedWriter openHealed(final FencegateClient client, final Grant healed) {
+        final SealRetry retry = new SealRetry();
+        Grant current = healed;
+        while (true) {
+            try {
+                return client.open(current);
+            } catch (final RefusedException refused) {
+                if (!retry.shouldRetry(refused, System.nanoTime())) {
+                    throw refused;
+                }
+            }
+            final Duration ttl = Duration.ofMillis(current.ttlMs());
+            final long resumeNs = System.nanoTime() + Math.min(SealRetry.PAUSE_NS, ttl.toNanos() / 3);
+            while (System.nanoTime() - resumeNs < 0) {
+                client.poll();
+                LockSupport.parkNanos(IDLE_NS);
+            }
+            current = client.renew(current, ttl).grant();
         }
     }
 

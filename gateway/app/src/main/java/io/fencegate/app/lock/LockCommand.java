@@ -17,6 +17,7 @@ import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingRelease;
 import io.fencegate.client.session.lease.LeaseLoss;
@@ -167,6 +168,11 @@ public final class LockCommand extends LeasingCommand {
             kept = new KeptLease(client, healed, terminal());
             unopened = healed.equals(lease) ? null : tryOpen(client, kept, signals);
         }
+        final SealRetry retry = new SealRetry(timeoutNs());
+        while (retry.shouldRetry(unopened, System.nanoTime()) && !kept.isLost() && !signals.hasSignal()) {
+            kept = resealed(client, kept);
+            unopened = tryOpen(client, kept, signals);
+        }
         if (unopened instanceof RefusedException refused && MISCONFIGURED.contains(refused.verdict())) {
             kept.keeper().close();
             client.offerRelease(kept.keeper().lease().grant());
@@ -177,6 +183,22 @@ public final class LockCommand extends LeasingCommand {
                     .printNotice("could not open the resource at the gateway before starting CMD: "
                             + unopened.getMessage().replaceFirst("\\.$", "")
                             + ". CMD starts anyway; its first write raises the fence.");
+        }
+        return kept;
+    }
+
+    /** A new keeper renews at once, and so gets a new seal during the pause. */
+    private KeptLease resealed(final FencegateClient client, final KeptLease refused) {
+        KeptLease kept = refused;
+        if (refused.isFresh()) {
+            refused.keeper().close();
+            kept = new KeptLease(client, refused.keeper().lease(), terminal());
+        }
+        final long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < SealRetry.PAUSE_NS) {
+            if (client.poll() == 0) {
+                LockSupport.parkNanos(IDLE_NS);
+            }
         }
         return kept;
     }

@@ -29,7 +29,7 @@ final class AcquireCall extends Call<Acquired> {
     private final LeaseMachine lease;
     private Step step;
     private ClientIds.Id id;
-    private OpenCall open;
+    private FirstOpen open;
     private long attemptStartNs;
     private long attemptEpoch;
     private int attempts;
@@ -188,13 +188,13 @@ final class AcquireCall extends Call<Acquired> {
         }
         step = Step.OPENING;
         context.scheduler.cancelTimer(this);
-        open = new OpenCall(session, lease.grant(), this::onOpened, this::onOpenFailed);
-        session.writers.submit(open);
+        open = new FirstOpen(session, lease, this::onOpened, this::onOpenFailed);
+        open.start();
     }
 
     private void onOpened(final long nextOffset) {
-        final Grant grant = lease.grant();
-        if (System.nanoTime() - lease.firstSentNs() >= TimeUnit.MILLISECONDS.toNanos(lease.remainingMs())) {
+        final Grant grant = open.grant();
+        if (open.hasLeaseRunOut()) {
             cleanUp(Failures.ranOut(name, ttlMs), true).release(grant);
             return;
         }

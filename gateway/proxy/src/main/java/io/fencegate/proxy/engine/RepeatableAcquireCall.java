@@ -29,7 +29,7 @@ final class RepeatableAcquireCall extends Call<AcquireStatus> {
     private final long blockEndNs;
 
     private Step step = Step.ACQUIRING;
-    private OpenCall open;
+    private FirstOpen open;
     private boolean mayBeQueued;
 
     /** The refusal that started a heal, or null. */
@@ -105,13 +105,13 @@ final class RepeatableAcquireCall extends Call<AcquireStatus> {
             return;
         }
         step = Step.OPENING;
-        open = new OpenCall(session, lease.grant(), this::onOpened, this::onOpenFailed);
-        session.writers.submit(open);
+        open = new FirstOpen(session, lease, this::onOpened, this::onOpenFailed);
+        open.start();
     }
 
     private void onOpened(final long nextOffset) {
-        final Grant grant = lease.grant();
-        if (System.nanoTime() - lease.firstSentNs() >= TimeUnit.MILLISECONDS.toNanos(lease.remainingMs())) {
+        final Grant grant = open.grant();
+        if (open.hasLeaseRunOut()) {
             fail(Failures.ranOut(key.name(), grant.ttlMs()));
         } else {
             succeed(new AcquireStatus(new Acquired(Ticket.format(grant), grant.token(), nextOffset), 0));

@@ -15,6 +15,7 @@ import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
@@ -60,6 +61,17 @@ public final class SecuredServers implements AutoCloseable {
     public SecuredServers(
             final Path directory, final int partitions, final Credentials atSequencer, final Credentials atGateway)
             throws IOException {
+        this(directory, partitions, atSequencer, atGateway, Floor.NONE);
+    }
+
+    /** The gateway expects the sequencer to know a bound floor, but leaves its registration to the test. */
+    SecuredServers(
+            final Path directory,
+            final int partitions,
+            final Credentials atSequencer,
+            final Credentials atGateway,
+            final Floor floor)
+            throws IOException {
         this.partitions = partitions;
         final SealKey.Source keys =
                 SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
@@ -88,8 +100,8 @@ public final class SecuredServers implements AutoCloseable {
                 Threading.SHARED.withWakeUps(),
                 keys,
                 atGateway,
-                new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, partitions)));
-        gateway = Gateway.launch(config, Floor.NONE, (agent, cause) -> failures.add(agent + ": " + cause));
+                new GatewayScope(IssuerRule.SEQUENCER, new Partition(0, partitions), true));
+        gateway = Gateway.launch(config, floor, (agent, cause) -> failures.add(agent + ": " + cause));
         Await.until(() -> sequencer.nodes().get(0).readiness() == Readiness.READY);
     }
 
@@ -111,6 +123,14 @@ public final class SecuredServers implements AutoCloseable {
         return ClientConfig.of(driver.aeronDirectoryName())
                 .withSequencer(MemberEndpoints.ingressEndpoints(members))
                 .withGateway(partitions == 1 ? "aeron:ipc" : "aeron:ipc;" + udp);
+    }
+
+    String url() {
+        return "fencegate://" + address(4) + "?gateway=" + address(0);
+    }
+
+    long responses(final Verdict verdict) {
+        return gateway.counters().answers(verdict);
     }
 
     void stopSequencer() {

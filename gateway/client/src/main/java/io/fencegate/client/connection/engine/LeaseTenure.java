@@ -9,6 +9,7 @@ import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WaitCancelledException;
 import io.fencegate.client.error.WaitTimedOutException;
+import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.engine.TickCheck;
 import io.fencegate.client.session.lease.Fence;
@@ -54,6 +55,9 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
 
     private Grant granted;
     private FencedException fenced;
+
+    /** Null until an open is refused. */
+    private SealRetry sealRetry;
 
     /** Only the first shows a loss: a repeated release may find the lease gone because an earlier one took effect. */
     private FencegateException firstReleaseFailure;
@@ -207,10 +211,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return stale.proof() == 0 && waiter.mayRetryAfter(stale) ? Step.RELEASE : startHeal(stale, nowNs);
         }
         if (refusal != null) {
-            if (!waiter.mayRetryAfter(refusal)) {
-                waiter.completeExceptionally(refusal);
-            }
-            return Step.RELEASE;
+            return onOpenRefused(refusal, nowNs);
         }
         final TickCheck.Result check = checkTick(nowNs);
         if (waiter.isDone()) {
@@ -224,6 +225,22 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             return Step.RELEASE;
         }
         return step;
+    }
+
+    private Step onOpenRefused(final FencegateException refusal, final long nowNs) {
+        if (sealRetry == null) {
+            sealRetry = new SealRetry(loop.timeoutNs());
+        }
+        if (sealRetry.shouldRetry(refusal, nowNs) && !isTryOverdue(nowNs)) {
+            // A holder that acquires again gets its own grant, with a new seal.
+            dispose();
+            mayBeGranted = true;
+            return after(SealRetry.PAUSE_NS, nowNs, Step.ACQUIRE);
+        }
+        if (!waiter.mayRetryAfter(refusal)) {
+            waiter.completeExceptionally(refusal);
+        }
+        return Step.RELEASE;
     }
 
     /** Ends the wait if the grant came too late for its tick. */
