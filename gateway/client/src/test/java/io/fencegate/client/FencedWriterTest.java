@@ -158,8 +158,11 @@ class FencedWriterTest {
                 @Override
                 public void onUnconfirmed(final Lease lease) {
                     offered.add(writer.offer(new UnsafeBuffer(bytes("slipped in")), 0, 10));
+                    gateway.pauseSessions(false);
                 }
             };
+            // A write whose response is already there does not wait, and so calls no listener.
+            gateway.pauseSessions(true);
             client.keep(new Lease(grant(client, FIRST), 0, System.nanoTime()), told);
 
             assertEquals(new Receipt(1, Verdict.ACCEPTED, 1, 1), writer.write(bytes("one")));
