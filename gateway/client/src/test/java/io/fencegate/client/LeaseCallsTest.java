@@ -107,6 +107,20 @@ class LeaseCallsTest {
     }
 
     @Test
+    void aSessionOutlastsSlowCommitsWhileItsLeaderResponds() {
+        client.close();
+        client = connect(TestDriver.config(directory.resolve("aeron"), 1_000, 60_000));
+        sequencer.script.add(List.of(granted(20_000)));
+        client.acquire("first", TTL, Duration.ZERO);
+        final long epoch = client.leaseCalls().link().epoch();
+        // The fourth attempt comes long after the silence that would end a session.
+        sequencer.script.addAll(List.of(List.of(), List.of(), List.of(), List.of(granted(20_000))));
+
+        assertEquals(TOKEN, client.acquire("orders", TTL, Duration.ZERO).grant().token());
+        assertEquals(epoch, client.leaseCalls().link().epoch());
+    }
+
+    @Test
     void theScriptIsNotUsedByASessionOfAnEarlierTest() {
         sequencer.script.add(List.of(granted(20_000)));
         client.acquire("orders", TTL, Duration.ZERO);

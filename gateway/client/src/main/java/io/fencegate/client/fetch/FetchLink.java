@@ -293,7 +293,8 @@ public final class FetchLink implements AutoCloseable {
     }
 
     boolean isMissed() {
-        return (!isEstablished || isOverdue) && !requests.isEmpty();
+        final boolean isOnlySlow = isOverdue && finder != null && finder.reachesLeader();
+        return (!isEstablished || isOverdue) && !isOnlySlow && !requests.isEmpty();
     }
 
     /** Returns why there may be no response, to append to the details of a timeout. */

@@ -347,7 +347,9 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns whether a session is needed, and the gateway neither responds in one nor has refused one. */
     public boolean isMissed() {
-        return (session() == null || session.isOverdue()) && refusal() == null && isNeeded();
+        // A leader that can be reached is only slow, and would be as slow through another proxy.
+        final boolean isSilent = session() == null || session.isOverdue() && !finder.reachesLeader();
+        return isSilent && refusal() == null && isNeeded();
     }
 
     private int connect(final long nowNs) {

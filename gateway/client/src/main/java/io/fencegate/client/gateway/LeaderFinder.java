@@ -94,6 +94,12 @@ public final class LeaderFinder implements AutoCloseable {
         return members.get(leader);
     }
 
+    /** Returns whether this search has reached the last leader, which has not denied that it leads. */
+    public boolean reachesLeader() {
+        final GatewaySession session = leader == LeaderSearch.NONE ? null : sessions[leader];
+        return session != null && !session.isConnecting() && !session.isNotLeading();
+    }
+
     /** Returns whether a search is in progress. */
     public boolean isSearching() {
         return search.isRunning();

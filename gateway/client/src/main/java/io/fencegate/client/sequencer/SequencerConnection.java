@@ -3,7 +3,6 @@ package io.fencegate.client.sequencer;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
@@ -13,12 +12,16 @@ import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.codecs.wakeup.DriverAccess;
+import io.fencegate.codecs.wire.KeepAliveEncoder;
+import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.transport.driver.ErrorTexts;
+import io.fencegate.transport.driver.client.LeaderProbe;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Maintains a session with the sequencer's leader. It follows leader changes, and reconnects with backoff when the
@@ -41,6 +44,9 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     /** After this many failures over IPC, an attempt uses UDP. The first may only have been slow on a busy host. */
     private static final int IPC_ATTEMPTS_MAX = 2;
 
+    /** What the handler receives for a probe's response. Every release takes it as a sign of life, and ignores it. */
+    private static final DirectBuffer SIGN_OF_LIFE = encodeKeepAlive();
+
     private final Supplier<Aeron> aeron;
     private final String ingressEndpoints;
     private final EgressChannel egressChannel;
@@ -56,6 +62,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private DriverAccess driver;
     private Throwable lastError;
     private long keptAliveNs;
+
+    /** When the leader is probed, if {@link #isAwaitingResponse} still holds. */
+    private long probeNs;
+
+    private boolean isAwaitingResponse;
     private long epoch;
     private int egressStreamId = AeronCluster.Configuration.egressStreamId();
     private int egressSessionId;
@@ -108,6 +119,13 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         this.adapter = adapter;
     }
 
+    private static DirectBuffer encodeKeepAlive() {
+        final UnsafeBuffer buffer =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + KeepAliveEncoder.BLOCK_LENGTH]);
+        new KeepAliveEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        return buffer;
+    }
+
     /** Gives the session a response stream of its own. Sessions that share a port otherwise receive all responses. */
     public void useOwnEgressStream() {
         egressStreamId = IpcRoute.newEgressStreamId();
@@ -154,7 +172,25 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 ipc.wake();
             }
         }
-        return workCount;
+        return workCount + probeIfDue(nowNs);
+    }
+
+    /** Tells slow commits from a lost leader. A new session would lose the responses, and wait for those commits too. */
+    private int probeIfDue(final long nowNs) {
+        if (!isAwaitingResponse || nowNs - probeNs < 0 || !egress.tryProbe(cluster)) {
+            return 0;
+        }
+        probeNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
+        onOffered();
+        return 1;
+    }
+
+    private void onOffered() {
+        if (isIpc) {
+            ipc.wake();
+        } else {
+            driver.onPublished();
+        }
     }
 
     private int pollConnect(final long nowNs) {
@@ -227,6 +263,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private void newEpoch() {
         epoch++;
         hasResponse = false;
+        isAwaitingResponse = false;
         grants.detach();
         adapter.onNewEpoch();
     }
@@ -249,10 +286,10 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             return Publication.NOT_CONNECTED;
         }
         final long result = cluster.offer(buffer, offset, length);
-        if (isIpc) {
-            ipc.wake();
-        } else {
-            driver.onPublished();
+        onOffered();
+        if (!isAwaitingResponse) {
+            isAwaitingResponse = true;
+            probeNs = System.nanoTime() + KEEP_ALIVE_INTERVAL_NS;
         }
         if (result == Publication.MAX_POSITION_EXCEEDED) {
             isOfferLost = true;
@@ -307,7 +344,13 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     }
 
     /** Receives the cluster's messages, on the client's thread inside a poll. */
-    private final class Egress implements EgressListener {
+    private final class Egress extends LeaderProbe {
+        @Override
+        protected void onLeaderAlive() {
+            isAwaitingResponse = false;
+            adapter.onMessage(SIGN_OF_LIFE, 0, SIGN_OF_LIFE.capacity());
+        }
+
         @Override
         public void onMessage(
                 final long clusterSessionId,
@@ -318,6 +361,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 final Header header) {
             egressSessionId = header.sessionId();
             hasResponse = true;
+            isAwaitingResponse = false;
             adapter.onMessage(buffer, offset, length);
         }
 

@@ -36,7 +36,7 @@ final class LoginCheck {
     private static void logIn(final FencegateClient client, final ClientConfig config) {
         final SequencerLink sequencer = client.leaseCalls().link();
         final List<GatewayLink> gateways = client.gatewayLinks();
-        // Any response shows that the login has succeeded, and this query needs no rights and leaves no state.
+        // This query fails when the login is refused. Its response is not awaited, because that takes a commit.
         final LeaseCommand query = LeaseCommand.describeKeys(
                 client.clientId(), sequencer.engine().requestIds().next());
         sequencer.engine().start(query, System.nanoTime());
@@ -54,7 +54,7 @@ final class LoginCheck {
             }
             final int before = admitted;
             final int atGateways = countAdmitted(gateways);
-            final boolean isAtSequencer = query.answer().isFinal();
+            final boolean isAtSequencer = query.answer().isFinal() || sequencer.checkSession();
             admitted = atGateways + (isAtSequencer ? 1 : 0);
             if (admitted > before) {
                 // The other kind of server may have another credentials file, so it gets longer than a partition.

@@ -25,7 +25,6 @@ final class DiskSteps {
     private static final long HUNG_MS = 32_000;
 
     private static final int SYNC_SECONDS_MAX = 3;
-    private static final Duration SHARED_DELAY = Duration.ofMillis(700);
     private static final Duration FOREVER = Duration.ofHours(1);
 
     private final List<Member> servers;
@@ -53,9 +52,10 @@ final class DiskSteps {
     private void slowAll() {
         final Status before = watch.awaitHealthy();
         terminal.printNotice("disks of all hosts");
-        servers.forEach(host -> SyncDelay.set(host.id(), SHARED_DELAY));
-        holders.awaitWrites();
+        servers.forEach(host -> SyncDelay.set(host.id(), Duration.ofSeconds(SYNC_SECONDS_MAX)));
+        supervisor.sleep(HUNG_MS);
         servers.forEach(host -> SyncDelay.set(host.id(), Duration.ZERO));
+        holders.awaitWrites();
         final Status after = watch.awaitHealthy();
         for (final String role : List.of(GATEWAY, SEQUENCER)) {
             if (!before.of(role, "leadershipTerm").equals(after.of(role, "leadershipTerm"))) {
