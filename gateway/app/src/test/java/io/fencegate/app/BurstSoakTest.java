@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * hides a lost response. {@code -Dsoak.seconds=N} runs it for longer, with rests on both sides of the session timeout.
  */
 @Tag("system")
+@Tag("full")
 class BurstSoakTest {
     private static final long DURATION_MS = TimeUnit.SECONDS.toMillis(Long.getLong("soak.seconds", 5));
     private static final int REST_MAX_MS = (int) Math.min(25_000, DURATION_MS / 3);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No other program can take a port that {@code up} has chosen, not even one that a node has yet to bind. */
 @Tag("system")
+@Tag("full")
 @Timeout(300)
 class ChosenPortsTest {
     @TempDir

@@ -125,6 +125,7 @@ class HealthTest {
     }
 
     @Test
+    @Tag("full")
     void membersReportTheSizeOfTheirClusterAndTheirLatency() throws Exception {
         try (Spawned stat = serveMetrics();
                 Spawned up = start("up", "--nodes=1", "--gateways=3", "--set=sequencer.durability=disk")) {

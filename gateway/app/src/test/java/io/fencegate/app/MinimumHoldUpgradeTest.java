@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Below feature level 5 the sequencer refuses a release with a delay, and the client keeps the minimum by itself. */
 @Tag("system")
+@Tag("full")
 @Timeout(300)
 @Tag("jdk")
 class MinimumHoldUpgradeTest {
@@ -88,7 +89,6 @@ class MinimumHoldUpgradeTest {
     }
 
     @Test
-    @Tag("full")
     void aRevokeDuringTheWaitForTheMinimumLeavesTheProgramsExitCode() throws Exception {
         try (Spawned lock = lock("waiting", "1h", "echo ran; exit 7", "--hold-at-least", "30s")) {
             assertEquals("ran", lock.line(), lock.err());

@@ -59,6 +59,7 @@ class RecoveryAdviceTest {
     }
 
     @Test
+    @Tag("full")
     void aSingleGatewayThatWasRolledBackStaysRefusedUntilItIsReplaced() throws Exception {
         Spawned sequencer = startSequencer();
         final String address = ownPorts();

@@ -36,6 +36,7 @@ class RolesTest {
     private Path directory;
 
     @Test
+    @Tag("full")
     void aGatewayEndsWithItsDriverAndSharesNothing() throws Exception {
         try (Spawned driver = role("driver");
                 Spawned gateway = role("gateway", "--floor", "0", "--set", "aeron.driver.timeout=3000")) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts of {@code fencegate server} on loopback. {@code chaos server} covers their failures under load. */
 @Tag("system")
+@Tag("full")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class ServerTest {
     private static final int HOSTS = 3;
@@ -99,7 +100,6 @@ class ServerTest {
     }
 
     @Test
-    @Tag("full")
     void itReplacesSeparateUnitsHostByHost() throws Exception {
         final List<Spawned> units = new ArrayList<>();
         for (int host = 0; host < HOSTS; host++) {

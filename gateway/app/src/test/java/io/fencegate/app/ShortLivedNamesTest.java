@@ -44,11 +44,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many more names than the fence table holds pass through a gateway process. With {@code -Dnames.million} a million do. */
 @Tag("system")
+@Tag("full")
 @Timeout(1800)
 class ShortLivedNamesTest {
     private static final boolean IS_MILLION = Boolean.getBoolean("names.million");
     private static final int CAPACITY = IS_MILLION ? 65_536 : 256;
-    private static final int NAMES = IS_MILLION ? 1_000_000 : Boolean.getBoolean("tests.full") ? 2000 : 800;
+    private static final int NAMES = IS_MILLION ? 1_000_000 : 2000;
 
     /** More than an automatic table keeps of idle fences. {@code -Dstreams} sets another number. */
     private static final int STREAMS = Integer.getInteger("streams", IS_MILLION ? 1_000_000 : 70_000);
@@ -62,7 +63,6 @@ class ShortLivedNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    @Tag("full")
     void everyStaleTicketStaysRefusedAndLongLivedHoldersGoOn(final String gateways) throws Exception {
         final String[] settings = {
             "--gateways", gateways, "--set", "tokens.issuer=etcd", "--set", "fences.capacity=" + CAPACITY
@@ -101,7 +101,6 @@ class ShortLivedNamesTest {
     }
 
     @Test
-    @Tag("full")
     void aStreamForEachOrderNeedsNoSettingUpToAMillion() throws Exception {
         final String[] settings = {
             "--set", "tokens.issuer=etcd", "--set", "fences.capacity=" + (STREAMS > 1 << 20 ? STREAMS : "")

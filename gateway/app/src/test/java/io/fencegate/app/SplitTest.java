@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code journal split} between two runs of {@code up}. */
 @Tag("system")
+@Tag("full")
 @Timeout(400)
 class SplitTest {
     /** In partitions 0 and 1 of 2. */
@@ -82,7 +83,6 @@ class SplitTest {
     }
 
     @Test
-    @Tag("full")
     void membersAreSplitOnlyIfNoneIsBehind() throws Exception {
         try (Spawned up = up("--gateways", "3")) {
             write();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code timeline} on two backups, between which retention removed the start of the journal. */
 @Tag("system")
+@Tag("full")
 class TimelineBackupsTest {
     private static final String INCOMPLETE = "Incomplete: no records before position ";
 
@@ -103,7 +104,6 @@ class TimelineBackupsTest {
 
     /** An operator may copy a backup there to import it. */
     @Test
-    @Tag("full")
     void aBackupInADataDirectoryDoesNotHideItsJournal() throws IOException {
         write("data/gateway/node0/journal", 3);
         Path backup = earlier;

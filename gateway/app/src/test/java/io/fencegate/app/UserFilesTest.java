@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every text file that a user names is read within limits, and may be a pipe. */
 @Tag("system")
+@Tag("full")
 class UserFilesTest {
     @TempDir
     private Path directory;
@@ -47,7 +48,6 @@ class UserFilesTest {
     }
 
     @Test
-    @Tag("full")
     void textThatIsNoConfigurationGetsAShortMessage() throws IOException {
         final String command = "up --print-config --dir DIR --config FILE";
 

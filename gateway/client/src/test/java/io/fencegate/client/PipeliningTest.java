@@ -275,6 +275,7 @@ class PipeliningTest {
     }
 
     @Test
+    @Tag("full")
     void norDoTheyOverUdp() throws IOException {
         final List<String> free = TestDriver.freeEndpoints();
         final String requests = free.get(0);

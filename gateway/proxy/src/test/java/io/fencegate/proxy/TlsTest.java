@@ -42,6 +42,7 @@ class TlsTest extends ProxyFixture {
 
     @ParameterizedTest
     @CsvSource({"RSA, TLSv1.2", "EC, TLSv1.3"})
+    @Tag("full")
     void aTraditionalKeyServesLargeRequests(final String algorithm, final String protocol) throws Exception {
         server = new TestCertificate(algorithm, Instant.now().plus(Duration.ofDays(1)));
         write(certificateFile, server.certificatePem());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members whose fence tables have different limits serve up to the lowest, and none of them stops. */
 @Tag("system")
+@Tag("full")
 class DifferentLimitsTest {
     private int names;
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * member of an older term reports a log of that length, and later loses it.
  */
 @Tag("system")
+@Tag("full")
 class LostCommitTest {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
@@ -66,7 +67,6 @@ class LostCommitTest {
     }
 
     @Test
-    @Tag("full")
     void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
         final int leader = loseACommit(member -> network.mute(cluster.aeronDirectory(member)));
         network.unmute();
@@ -76,7 +76,6 @@ class LostCommitTest {
     }
 
     @Test
-    @Tag("full")
     void aRecordThatNobodyRepeatsIsRemovedInAnIdleCluster() {
         final int oldLeader = stopLeaderWithAnUnreplicatedTail();
         final int leader = cluster.leader();

@@ -75,6 +75,7 @@ class RebuildTest {
 
     /** A batch is as long as the log between two snapshots, so these tend to lie inside one. */
     @Test
+    @Tag("full")
     void theLargestBatchesSurviveSnapshotsTheLeadersDiskAndARestartOfAll() {
         writeBatches(4);
         final int leader = cluster.leader();
@@ -124,6 +125,7 @@ class RebuildTest {
     }
 
     @Test
+    @Tag("full")
     void aMemberThatRestartsItselfKeepsItsThreadSettings() throws IOException {
         final int member = stopCurrentFollower();
         flipBitInFirstPayload(cluster.directory(member).resolve("archive"), ".rec");

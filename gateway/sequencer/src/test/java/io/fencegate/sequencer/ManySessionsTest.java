@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new leader needs longer than the leader timeout to connect to its clients. */
 @Tag("system")
+@Tag("full")
 class ManySessionsTest {
     private static final long CLIENT_ID = 0xD000_0000_0000_0004L;
     private static final int SESSIONS = 200;

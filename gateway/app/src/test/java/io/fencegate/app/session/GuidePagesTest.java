@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands on these pages print what the pages show. */
 @Tag("system")
+@Tag("full")
 @Timeout(180)
 class GuidePagesTest {
     private static final Path DOCS = Path.of(System.getProperty("root.directory"), "docs");

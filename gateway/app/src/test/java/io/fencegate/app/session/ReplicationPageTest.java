@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the session in {@code docs/operate/separate-roles.md}, and then the page's other commands on the cluster that it leaves. */
 @Tag("system")
+@Tag("full")
 @Timeout(300)
 class ReplicationPageTest {
     private static final Path PAGE = Path.of(System.getProperty("root.directory"), "docs/operate/separate-roles.md");

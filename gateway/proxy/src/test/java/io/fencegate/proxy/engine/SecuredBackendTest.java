@@ -138,6 +138,7 @@ class SecuredBackendTest {
     }
 
     @Test
+    @Tag("full")
     void staysReadyWithOnePartitionAndCountsTheOther() {
         final ClientBackend backend = start(2, SECOND_NS, SECOND_NS);
         logIn(backend, "alice");

@@ -60,6 +60,7 @@ final class ImageIT {
 
     /** Nothing but the volume and a {@code noexec} /dev/shm is writable, and no user has an entry in /etc/passwd. */
     @Test
+    @Tag("full")
     void anyUserServesFromAVolumeOfItsFsGroup() throws Exception {
         final Path volume = Files.createDirectory(directory.resolve("data"));
         final String write = "fencegate lock $0 -- sh -c \"echo $0 | fencegate write $0\" && fencegate read by-1000";

@@ -90,6 +90,7 @@ final class KubernetesIT {
 
     /** The test is the kubelet: it sets the pods' readiness, and runs the updater with its service account. */
     @Test
+    @Tag("full")
     void anUpgradeReplacesNoHealthyPodWhileAnotherIsDown() throws Exception {
         final String values = " --set gateway.replicas=1,proxy.replicas=0";
         final String sequencers = "c,app.kubernetes.io/component=sequencer";

@@ -2,7 +2,6 @@ package io.fencegate.verification.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +41,7 @@ class CeilingModelTest {
     private record Rule(String name, String invariant) {}
 
     static List<Rule> rules() {
-        return TestForm.sample(RULES, 0, 4);
+        return RULES;
     }
 
     @Test
@@ -55,6 +54,7 @@ class CeilingModelTest {
 
     @ParameterizedTest
     @MethodSource("rules")
+    @Tag("full")
     void anInvariantBreaksWithoutTheRule(final Rule rule) throws IOException, InterruptedException {
         final TlcResult result = check(rule.name(), rule.invariant());
 

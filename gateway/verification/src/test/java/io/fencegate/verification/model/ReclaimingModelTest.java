@@ -47,7 +47,7 @@ class ReclaimingModelTest {
     private record Size(String names, int tokens, int capacity) {}
 
     static List<Rule> rules() {
-        return TestForm.sample(RULES, 0, 3);
+        return RULES;
     }
 
     @Test
@@ -63,6 +63,7 @@ class ReclaimingModelTest {
 
     @ParameterizedTest
     @MethodSource("rules")
+    @Tag("full")
     void anInvariantBreaksWithoutTheRule(final Rule rule) throws IOException, InterruptedException {
         final TlcResult result = check(rule.name(), rule.invariant(), rule.size());
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,17 +31,18 @@ class MutantsTest {
 
     static Stream<Mutant> faults() {
         return Stream.of(
-                        TestForm.sample(Mutants.ALL, 0, 6),
+                        Mutants.ALL,
                         ReplicationMutants.ALL,
-                        TestForm.sample(LogMutants.ALL, 0, 3),
-                        TestForm.sample(RegistryMutants.ALL, 0, RegistryMutants.ALL.size()),
-                        TestForm.sample(CheckInMutants.ALL, 0, CheckInMutants.ALL.size()),
-                        TestForm.sample(CheckInMutants.OF_MEMBERS, 0, CheckInMutants.OF_MEMBERS.size()))
+                        LogMutants.ALL,
+                        RegistryMutants.ALL,
+                        CheckInMutants.ALL,
+                        CheckInMutants.OF_MEMBERS)
                 .flatMap(List::stream);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
+    @Tag("full")
     void isFoundByThePropertyThatItBreaks(final Mutant mutant) {
         final PatchedClasses classes = new PatchedClasses(mutant.patches());
         final BiFunction<Long, String, List<String>> patched = probe(classes);

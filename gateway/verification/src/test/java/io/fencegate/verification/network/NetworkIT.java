@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.verification.SharedClassData;
-import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,30 +17,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code chaos network} with three members: a few faults, or every kind with {@code -Pfull}. */
+/** {@code chaos network} with three members, and every kind of fault. */
 @Tag("system")
+@Tag("full")
 @ExtendWith(SharedClassData.class)
 class NetworkIT {
-    private static final List<String> SHORT_FORM =
-            List.of("kill/leader", "minority-partition/gateway/leader", "packet-loss/gateway/leader");
-
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noAcknowledgedWriteIsLostAndTheJournalsAgree() {
-        final List<String> only =
-                TestForm.IS_FULL ? List.of("gateway/leader", "kill", "wipe/gateway/follower") : SHORT_FORM;
+        final List<String> only = List.of("gateway/leader", "kill", "wipe/gateway/follower");
         final List<Fault> faults = Fault.matching(only);
         final String obstacle = NetworkCommand.obstacle(faults, false, false);
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
-        final ChaosRun run = ChaosRun.of(
-                "chaos",
-                "network",
-                "--seed",
-                "1",
-                "--only",
-                String.join(",", only),
-                "--short-run=" + !TestForm.IS_FULL);
+        final ChaosRun run = ChaosRun.of("chaos", "network", "--seed", "1", "--only", String.join(",", only));
 
         assertEquals(0, run.exitCode(), run::toString);
         final Map<String, Integer> summary = run.summary();
@@ -60,7 +49,6 @@ class NetworkIT {
     }
 
     @Test
-    @Tag("full")
     @Timeout(value = 14, unit = TimeUnit.MINUTES)
     void membersRecoverFromFullDisksOnExt4(@TempDir final Path images) {
         final String obstacle = NetworkCommand.obstacle(List.of(), false, true);

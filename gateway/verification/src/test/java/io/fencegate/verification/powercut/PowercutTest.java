@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The short form of {@code chaos powercut}. */
 @Tag("system")
+@Tag("full")
 @ExtendWith(SharedClassData.class)
 class PowercutTest {
     private static final Pattern LOST = Pattern.compile("durability=(\\w+) .*acknowledged=(\\d+) lost=(\\d+)");

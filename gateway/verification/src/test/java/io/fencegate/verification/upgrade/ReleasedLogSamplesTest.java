@@ -85,6 +85,7 @@ class ReleasedLogSamplesTest extends ReleasedSamples {
     }
 
     @Test
+    @Tag("full")
     void aSequencerAtLevel4WithLeasesLabelsRulesLimitsAndRegisteredJournals() throws Exception {
         unpack("sequencer");
         final String login = "--set=client.credentials.file=" + directory.resolve("login");

@@ -3,14 +3,12 @@ package io.fencegate.verification.network.resilience;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.SharedClassData;
-import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.deployment.ClassPathDeployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -23,22 +21,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code chaos resilience} with short timeouts: three faults, or all with {@code -Pfull}, in one deployment. Times are
+ * {@code chaos resilience} with short timeouts: all faults in one deployment. Times are
  * written to {@code target/resilience.md}, and not asserted.
  */
 @Tag("system")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedClassData.class)
 class ResilienceTest {
-    /** One fault each of a client, the gateway and the sequencer. */
-    private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
-
     private final List<String> table = new ArrayList<>(FaultResult.TABLE_HEAD);
     private ClassPathDeployment processes;
     private ResilienceRun run;
 
     static Stream<RecoveryFault> faults() {
-        return RecoveryFault.ALL.stream().filter(fault -> TestForm.IS_FULL || SHORT_FORM.contains(fault.number()));
+        return RecoveryFault.ALL.stream();
     }
 
     @BeforeAll

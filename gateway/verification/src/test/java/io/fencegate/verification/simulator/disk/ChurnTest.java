@@ -3,7 +3,6 @@ package io.fencegate.verification.simulator.disk;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.verification.TestForm;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,8 +12,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** Reclaiming and deleting keep S3, S4, S5 and marks through kills and power losses, and leave an intact journal. */
 @Tag("system")
+@Tag("full")
 class ChurnTest {
-    private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 500;
+    private static final int SEEDS = 50_000;
 
     @Test
     @Timeout(3000)
