@@ -18,10 +18,18 @@ public interface Upstream extends AutoCloseable {
 
         /** The connection is unusable. {@code refusal} is null unless the sequencer has refused the login. */
         void onEnded(LoginRefusal refusal, String reason);
+
+        /** A poll or an offer would now make progress. Unlike the others, it may be called at any time. */
+        default void onReady() {}
     }
 
     /** Connects, or receives a few messages. Returns the work count. */
     int poll(long nowNs);
+
+    /** Returns false while a poll that has found no work need not be repeated before {@link Listener#onReady()}. */
+    default boolean needsPolls() {
+        return true;
+    }
 
     /** Returns false if the message must be offered again. */
     boolean trySend(DirectBuffer buffer, int offset, int length);
