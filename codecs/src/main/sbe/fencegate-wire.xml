@@ -676,6 +676,11 @@
         <data name="location" id="20" type="nameEncoding" description="Where the gateway runs, for display; may be empty"/>
     </sbe:message>
 
+    <sbe:message name="Detach" id="121" description="Removes a client's route and watches from this session; from feature level 7, with version 5 in its header">
+        <field name="clientId" id="1" type="int64" description="The client that has left; 0 only tests the feature level"/>
+        <field name="requestId" id="2" type="int64" description="Returned in the response; any but 0 marks the session as shared"/>
+    </sbe:message>
+
     <!-- sequencer to client -->
 
     <sbe:message name="Granted" id="60" description="The lease was granted">
@@ -813,6 +818,16 @@
         <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="agoMs" id="3" type="int64" description="No lease of the resource has ended more recently than this, in milliseconds of the leader's wall clock"/>
         <field name="exact" id="4" type="uint8" description="1 if a lease ran to its deadline or was revoked at that time, else 0"/>
+    </sbe:message>
+
+    <sbe:message name="Detached" id="77" description="The client has neither a route nor a watch in this session">
+        <field name="requestId" id="1" type="int64" description="Of the Detach"/>
+        <field name="clientId" id="2" type="int64" description="Of the Detach"/>
+    </sbe:message>
+
+    <sbe:message name="RepeatWaits" id="78" description="This session may miss the end of a wait unless it repeats the Acquire; from feature level 7">
+        <field name="requestId" id="1" type="int64" description="Always 0"/>
+        <field name="clientId" id="2" type="int64" description="The client that waits; 0 for all clients of the session"/>
     </sbe:message>
 
     <sbe:message name="Keys" id="80" description="The live seal keys, by their fingerprints">

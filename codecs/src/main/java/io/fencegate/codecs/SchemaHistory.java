@@ -15,6 +15,7 @@ import io.fencegate.codecs.wire.ChangeJournalsEncoder;
 import io.fencegate.codecs.wire.CheckInEncoder;
 import io.fencegate.codecs.wire.DescribeJournalsEncoder;
 import io.fencegate.codecs.wire.DescribeLastEndEncoder;
+import io.fencegate.codecs.wire.DetachEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReleaseLaterEncoder;
 import java.nio.ByteOrder;
@@ -38,8 +39,8 @@ public final class SchemaHistory {
 
     /**
      * The sequencer's commands, and with them its log. Version 2 added those for the registry of journals, version
-     * 3 those for minimum hold times, and version 4 the check-in. They share a schema with {@link #WIRE}, whose version
-     * stays 1 because a gateway of the first release refuses any other.
+     * 3 those for minimum hold times, version 4 the check-in, and version 5 {@code Detach}. They share a schema with
+     * {@link #WIRE}, whose version stays 1 because a gateway of the first release refuses any other.
      */
     public static final SchemaHistory COMMANDS = new SchemaHistory(
             1,
@@ -48,7 +49,8 @@ public final class SchemaHistory {
             new Change(DescribeJournalsEncoder.TEMPLATE_ID, 2, ABSENT),
             new Change(ReleaseLaterEncoder.TEMPLATE_ID, 3, ABSENT),
             new Change(DescribeLastEndEncoder.TEMPLATE_ID, 3, ABSENT),
-            new Change(CheckInEncoder.TEMPLATE_ID, 4, ABSENT));
+            new Change(CheckInEncoder.TEMPLATE_ID, 4, ABSENT),
+            new Change(DetachEncoder.TEMPLATE_ID, 5, ABSENT));
 
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);
