@@ -23,13 +23,12 @@ class ClientIdsTest {
     private static final long ANSWERS_KEPT_MS = 60_000;
 
     private long clients = 20_000;
-    private int sessionsEnded;
     private long nowNs;
     private LeaseEnd end = LeaseEnd.EXPIRED;
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final ClientQuota quota = new ClientQuota(() -> nowNs, this::askLimits);
     private final OutsideReleases outsideReleases = new OutsideReleases(quota);
-    private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
+    private final ClientIds ids = new ClientIds(outsideReleases, this::askHowEnded);
     private long token;
 
     private Grant grant(final String name) {
@@ -166,10 +165,15 @@ class ClientIdsTest {
     }
 
     @Test
-    void endsTheSessionBeforeRetiredIdsFillTheSequencersRoutes() {
-        for (int i = 0; i < 2 * ClientIds.RETIRED_MAX; i++) {
-            ids.retire(ids.take("a"));
+    void requestIdsTakeOnlyAShareOfTheSequencersClients() {
+        clients = 40;
+        final RecentIds recent = new RecentIds(quota);
+        for (long id = 1; id <= 10; id++) {
+            assertNull(recent.tryUse(id));
         }
-        assertEquals(2, sessionsEnded);
+        assertEquals("OVERLOADED", recent.tryUse(11).verdict());
+        assertNull(recent.tryUse(1));
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ANSWERS_KEPT_MS);
+        assertNull(recent.tryUse(11));
     }
 }
