@@ -12,6 +12,7 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,13 +32,18 @@ import org.agrona.concurrent.status.CountersManager;
 public final class ElectionFixture implements AutoCloseable {
     public static final int MEMBERS = 3;
     public static final long ELECTION_TIMEOUT_MS = 250;
+    public static final long LEADER_TIMEOUT_MS = 600;
 
+    private static final long LEADER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(LEADER_TIMEOUT_MS);
     private static final int COUNTERS_MAX = 8;
 
     private final CountersManager counters = new CountersManager(
             new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * CountersManager.METADATA_LENGTH)),
             new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * CountersManager.COUNTER_LENGTH)));
     private final ConsensusModule.Context context = new ConsensusModule.Context();
+    private final ClusterMember[] members = ClusterMember.parse(IntStream.range(0, MEMBERS)
+            .mapToObj(id -> id + ",localhost:0".repeat(5))
+            .collect(Collectors.joining("|")));
     private final RecordingLog recordingLog;
 
     /** Its constructor needs a media driver, so only the fields that an election reads are set. */
@@ -58,6 +64,9 @@ public final class ElectionFixture implements AutoCloseable {
                 .electionStatusIntervalNs(Long.MAX_VALUE)
                 .appVersionValidator(AppVersionValidator.SEMANTIC_VERSIONING_VALIDATOR)
                 .electionStateCounter(newCounter())
+                .leaderHeartbeatTimeoutNs(LEADER_TIMEOUT_NS)
+                .clusterNodeRoleCounter(newCounter())
+                .leadershipTermIdCounter(newCounter())
                 .electionCounter(newCounter())
                 .commitPositionCounter(newCounter())
                 .countedErrorHandler(new CountedErrorHandler(LangUtil::rethrowUnchecked, newCounter()))
@@ -65,7 +74,7 @@ public final class ElectionFixture implements AutoCloseable {
                 .nodeStateFile(new NodeStateFile(directory.toFile(), true, 0));
         set(agent, "ctx", context);
         set(agent, "clusterClock", context.clusterClock());
-        set(agent, "clusterRoleCounter", newCounter());
+        set(agent, "clusterRoleCounter", context.clusterNodeRoleCounter());
         set(agent, "clusterMemberByIdMap", new Int2ObjectHashMap<ClusterMember>());
         set(agent, "commitPosition", context.commitPositionCounter());
         set(agent, "recordingLog", recordingLog);
@@ -85,11 +94,53 @@ public final class ElectionFixture implements AutoCloseable {
         return ElectionState.get(context.electionStateCounter());
     }
 
+    public void advance(final long millis) {
+        nowMs += millis;
+    }
+
+    /** Returns a module around the member, with that many client sessions. */
+    public ConsensusModule module(final int sessions) {
+        final Object sessionManager = UnsafeApi.allocateInstance(SessionManager.class);
+        set(sessionManager, "sessions", new ArrayList<>(Collections.nCopies(sessions, null)));
+        set(agent, "sessionManager", sessionManager);
+        set(agent, "activeMembers", members);
+        final ConsensusModule module = (ConsensusModule) UnsafeApi.allocateInstance(ConsensusModule.class);
+        set(module, "conductor", agent);
+        return module;
+    }
+
+    /** Makes it a follower of member 1. */
+    public void follow() {
+        agent.role(Cluster.Role.FOLLOWER);
+        set(agent, "leaderMember", members[1]);
+    }
+
+    /** Delivers the leader's heartbeat to a follower, or all members' positions to a leader. */
+    public void receiveHeartbeats() {
+        if (isLeader()) {
+            for (final ClusterMember member : members) {
+                agent.updateMemberLogPosition(member, 0, 0);
+            }
+        } else {
+            agent.onCommitPosition(0, 0, 1);
+        }
+    }
+
+    /** Returns when a leader last sent a heartbeat, or a follower received one. */
+    public long lastHeartbeatNs() {
+        return agent.timeOfLastLogUpdateNs();
+    }
+
+    /** Repeats the checks of {@code ConsensusModuleAgent.slowTickWork}, which needs a media driver. */
+    public boolean hasTimedOut() {
+        final long nowNs = context.clusterClock().timeNanos();
+        return isLeader()
+                ? !ClusterMember.hasActiveQuorum(members, nowNs, LEADER_TIMEOUT_NS)
+                : nowNs >= lastHeartbeatNs() + LEADER_TIMEOUT_NS;
+    }
+
     /** Starts an election, and runs it until it canvasses. */
     public void startElection() {
-        final ClusterMember[] members = ClusterMember.parse(IntStream.range(0, MEMBERS)
-                .mapToObj(id -> id + ",localhost:0".repeat(5))
-                .collect(Collectors.joining("|")));
         final Int2ObjectHashMap<ClusterMember> byId = new Int2ObjectHashMap<>();
         ClusterMember.addClusterMemberIds(members, byId);
         election =
@@ -114,10 +165,16 @@ public final class ElectionFixture implements AutoCloseable {
 
     /** Delivers member 1's request for a vote in term 1. */
     public void requestVote() {
+        requestVote(1, 0);
+    }
+
+    /** Delivers member 1's request for a vote, with the end of its log. */
+    public void requestVote(final long term, final long logPosition) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
         new RequestVoteEncoder()
                 .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-                .candidateTermId(1)
+                .logPosition(logPosition)
+                .candidateTermId(term)
                 .candidateMemberId(1);
         receive(message, message.capacity());
     }

@@ -2,6 +2,8 @@ package io.fencegate.cluster.aeron.election;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.NodeStateFile;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Makes a voter wait for the result of a ballot twice as long as its candidate does.
@@ -13,7 +15,10 @@ import io.aeron.cluster.ElectionState;
  * <p>A candidate and then its voters sync the vote within that timeout. It therefore grows by three of this member's
  * syncs if those are slow, and doubles when ballots keep failing, which covers a slow voter.
  *
- * <p>It relies on {@code Election.candidateBallot} and {@code Election.followerBallot}. No upstream issue is known.
+ * <p>Aeron times a voter from its first vote, even if it then votes in a later term. The time between the votes is added.
+ *
+ * <p>It relies on {@code Election.candidateBallot}, {@code Election.followerBallot} and {@code Election.onRequestVote}.
+ * No upstream issue is known.
  *
  * <p>Runs on the consensus thread, which reads the timeout from its context in each duty cycle.
  */
@@ -28,10 +33,19 @@ public final class BallotTimeouts {
 
     private static final int DOUBLINGS_MAX = 4;
 
+    /** A voter does not canvass, so a candidate that it keeps refusing must not keep it waiting for ever. */
+    private static final int LATER_VOTES_MAX = 3;
+
     private final ConsensusModule.Context consensus;
     private final long candidateTimeoutNs;
     private boolean wasCandidate;
     private int ballots;
+    private boolean wasVoter;
+    private long firstVoteMs;
+    private long firstVotePosition;
+    private long lastVoteMs;
+    private long lastTerm;
+    private int laterVotes;
 
     /** Takes the candidate's timeout from the context, which it changes from now on. */
     public BallotTimeouts(final ConsensusModule.Context consensus) {
@@ -52,6 +66,28 @@ public final class BallotTimeouts {
         final int doublings = isCandidate || isVoter ? Math.max(0, ballots - BALLOTS_BEFORE_DOUBLING) : 0;
         final int syncs = electionState == ElectionState.CANVASS.code() ? SYNCS_PER_CANVASS : SYNCS_PER_BALLOT;
         final long timeoutNs = (candidateTimeoutNs << doublings) + syncs * slowSyncNs;
-        consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs : timeoutNs);
+        consensus.electionTimeoutNs(isVoter ? 2 * timeoutNs + trackVotes() : timeoutNs);
+        wasVoter = isVoter;
+    }
+
+    /**
+     * Returns the nanoseconds from the first vote to the last. Aeron stores a refused request as it stores a vote, so a
+     * candidate counts only if its log is at least as long as the first one's.
+     */
+    private long trackVotes() {
+        final NodeStateFile.CandidateTerm vote = consensus.nodeStateFile().candidateTerm();
+        if (!wasVoter) {
+            firstVoteMs = consensus.clusterClock().timeMillis();
+            firstVotePosition = vote.logPosition();
+            lastVoteMs = firstVoteMs;
+            laterVotes = 0;
+        } else if (vote.candidateTermId() > lastTerm
+                && vote.logPosition() >= firstVotePosition
+                && laterVotes < LATER_VOTES_MAX) {
+            lastVoteMs = consensus.clusterClock().timeMillis();
+            laterVotes++;
+        }
+        lastTerm = vote.candidateTermId();
+        return TimeUnit.MILLISECONDS.toNanos(lastVoteMs - firstVoteMs);
     }
 }

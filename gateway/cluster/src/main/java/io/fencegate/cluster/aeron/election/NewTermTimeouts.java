@@ -3,6 +3,7 @@ package io.fencegate.cluster.aeron.election;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.Cluster;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * <p>A member also waits for its disk at the start of a term and during a snapshot. While this member's syncs are slow,
  * the others' may be too, so the timeout is extended by four of them.
  *
- * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}, and sets the private field
- * {@code leaderHeartbeatTimeoutNs} of {@code ConsensusModuleAgent}. No upstream issue is known.
+ * <p>It relies on {@code SessionManager.prepareSessionsForNewTerm}. {@code ConsensusModuleAgent} keeps its timeout in a
+ * final field, so this postpones the private times from which that counts. No upstream issue is known.
  *
  * <p>Runs on the consensus thread, except for {@link #attach}.
  */
@@ -33,17 +34,23 @@ public final class NewTermTimeouts {
     private volatile Agent agent;
     private boolean wasElecting;
     private long sessionsExtensionNs;
-    private long appliedNs;
     private long termStartPosition;
-    private long extendedUntilMs;
+    private long termStartMs;
 
-    /** Aeron's private state. */
-    private record Agent(Object instance, Field timeout, Collection<?> sessions) {
-        void setTimeout(final long timeoutNs) {
-            try {
-                timeout.setLong(instance, timeoutNs);
-            } catch (final IllegalAccessException impossible) {
-                throw new IllegalStateException("cannot set a field that was made accessible", impossible);
+    /**
+     * Aeron's private state.
+     *
+     * @param heartbeat when a follower last received one, or a leader last sent one
+     * @param catchUp when a follower's log last grew
+     * @param reports when each member last reported its position
+     */
+    private record Agent(
+            PostponedTime heartbeat, PostponedTime catchUp, PostponedTime[] reports, Collection<?> sessions) {
+        void extendTimeout(final long extensionNs, final boolean isFollowing) {
+            heartbeat.postpone(isFollowing ? extensionNs : 0);
+            catchUp.postpone(extensionNs);
+            for (final PostponedTime report : reports) {
+                report.postpone(extensionNs);
             }
         }
     }
@@ -62,8 +69,16 @@ public final class NewTermTimeouts {
     public void attach(final ConsensusModule module) {
         try {
             final Object instance = read(module, "conductor");
-            agent = new Agent(instance, field(instance, "leaderHeartbeatTimeoutNs"), (Collection<?>)
-                    read(read(instance, "sessionManager"), "sessions"));
+            final Object[] members = (Object[]) read(instance, "activeMembers");
+            final PostponedTime[] reports = new PostponedTime[members.length];
+            for (int i = 0; i < members.length; i++) {
+                reports[i] = time(members[i], "timeOfLastAppendPositionNs");
+            }
+            agent = new Agent(
+                    time(instance, "timeOfLastLogUpdateNs"),
+                    time(instance, "timeOfLastAppendPositionUpdateNs"),
+                    reports,
+                    (Collection<?>) read(read(instance, "sessionManager"), "sessions"));
         } catch (final ReflectiveOperationException changed) {
             throw new IllegalStateException("this version of aeron-cluster is not supported: " + changed, changed);
         }
@@ -76,15 +91,15 @@ public final class NewTermTimeouts {
             extend(nowMs);
         }
         wasElecting = isElecting;
-        if (sessionsExtensionNs > 0 && (isElecting || hasTermCommitted() || nowMs > extendedUntilMs)) {
+        final long diskExtensionNs = SYNCS_PER_TIMEOUT * slowSyncNs;
+        // Only an election reads the timeout from the context.
+        consensus.leaderHeartbeatTimeoutNs(configuredNs + diskExtensionNs);
+        if (sessionsExtensionNs > 0 && (isElecting || hasTermCommitted() || hasExtendedTimeoutPassed(nowMs))) {
             sessionsExtensionNs = 0;
         }
-        // An election reads the context, and a leader or follower reads the field.
-        consensus.leaderHeartbeatTimeoutNs(configuredNs + SYNCS_PER_TIMEOUT * slowSyncNs);
-        final long timeoutNs = consensus.leaderHeartbeatTimeoutNs() + sessionsExtensionNs;
-        if (timeoutNs != appliedNs && agent != null) {
-            appliedNs = timeoutNs;
-            agent.setTimeout(timeoutNs);
+        if (agent != null) {
+            final boolean isFollower = consensus.clusterNodeRoleCounter().get() == Cluster.Role.FOLLOWER.code();
+            agent.extendTimeout(diskExtensionNs + sessionsExtensionNs, isFollower && !isElecting);
         }
     }
 
@@ -95,12 +110,21 @@ public final class NewTermTimeouts {
         final long extensionMs = agent.sessions().size() * EXTENSION_PER_SESSION_MS;
         sessionsExtensionNs = TimeUnit.MILLISECONDS.toNanos(extensionMs);
         termStartPosition = term == null ? consensus.commitPositionCounter().get() : term.termBaseLogPosition;
-        extendedUntilMs = nowMs + extensionMs;
+        termStartMs = nowMs;
+    }
+
+    private boolean hasExtendedTimeoutPassed(final long nowMs) {
+        return TimeUnit.MILLISECONDS.toNanos(nowMs - termStartMs)
+                > consensus.leaderHeartbeatTimeoutNs() + sessionsExtensionNs;
     }
 
     /** It is true at once for a member that rejoins a term, so that an idle cluster does not leave it extended. */
     private boolean hasTermCommitted() {
         return consensus.commitPositionCounter().get() > termStartPosition;
+    }
+
+    private static PostponedTime time(final Object owner, final String name) throws NoSuchFieldException {
+        return new PostponedTime(owner, field(owner, name));
     }
 
     private static Object read(final Object owner, final String name) throws ReflectiveOperationException {

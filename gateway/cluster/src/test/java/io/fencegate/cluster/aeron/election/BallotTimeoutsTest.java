@@ -9,18 +9,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The timeout that the consensus module reads in each state of an election. */
 class BallotTimeoutsTest {
     @Test
-    void onlyAVoterWaitsLonger() {
-        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
-        final BallotTimeouts ballots = new BallotTimeouts(consensus);
-        for (final ElectionState state : ElectionState.values()) {
-            ballots.onDutyCycle(state.code(), 0);
-            ballots.onDutyCycle(state.code(), 0);
-            assertEquals(
-                    state == ElectionState.FOLLOWER_BALLOT ? 500 : 250, consensus.electionTimeoutNs(), state::name);
+    void onlyAVoterWaitsLonger(@TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final ConsensusModule.Context consensus = member.context().electionTimeoutNs(250);
+            final BallotTimeouts ballots = new BallotTimeouts(consensus);
+            for (final ElectionState state : ElectionState.values()) {
+                ballots.onDutyCycle(state.code(), 0);
+                ballots.onDutyCycle(state.code(), 0);
+                assertEquals(
+                        state == ElectionState.FOLLOWER_BALLOT ? 500 : 250, consensus.electionTimeoutNs(), state::name);
+            }
         }
     }
 
@@ -32,6 +36,35 @@ class BallotTimeoutsTest {
             member.requestVote();
 
             assertEquals(500, member.timeIn(ElectionState.FOLLOWER_BALLOT, adjustment));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a second vote restarts the wait, 1, 64, 500",
+        "a candidate with a shorter log does not, 1, 32, 400",
+        "only three later votes count, 5, 64, 300"
+    })
+    void aeronsVoterWaitsFromItsLastVote(
+            final String rule,
+            final int laterRequests,
+            final long logPosition,
+            final long expectedMs,
+            @TempDir final Path directory)
+            throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final Runnable adjustment = adjustmentOf(member);
+            member.startElection();
+            member.requestVote(1, 64);
+            for (int later = 1; later <= laterRequests; later++) {
+                adjustment.run();
+                member.advance(100);
+                member.requestVote(1 + later, logPosition);
+            }
+            assertEquals(expectedMs, member.timeIn(ElectionState.FOLLOWER_BALLOT, adjustment), rule);
+
+            member.requestVote(10, 64);
+            assertEquals(500, member.timeIn(ElectionState.FOLLOWER_BALLOT, adjustment), "the next ballot");
         }
     }
 
@@ -83,14 +116,16 @@ class BallotTimeoutsTest {
     }
 
     @Test
-    void aVoterOutlastsItsCandidateHoweverManyBallotsHaveFailed() {
-        final ConsensusModule.Context consensus = new ConsensusModule.Context().electionTimeoutNs(250);
-        final BallotTimeouts ballots = new BallotTimeouts(consensus);
-        for (int failed = 0; failed < 8; failed++) {
-            ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
-            final long ofCandidateNs = consensus.electionTimeoutNs();
-            ballots.onDutyCycle(ElectionState.FOLLOWER_BALLOT.code(), 0);
-            assertEquals(2 * ofCandidateNs, consensus.electionTimeoutNs(), "failed=" + failed);
+    void aVoterOutlastsItsCandidateHoweverManyBallotsHaveFailed(@TempDir final Path directory) throws IOException {
+        try (ElectionFixture member = new ElectionFixture(directory)) {
+            final ConsensusModule.Context consensus = member.context().electionTimeoutNs(250);
+            final BallotTimeouts ballots = new BallotTimeouts(consensus);
+            for (int failed = 0; failed < 8; failed++) {
+                ballots.onDutyCycle(ElectionState.CANDIDATE_BALLOT.code(), 0);
+                final long ofCandidateNs = consensus.electionTimeoutNs();
+                ballots.onDutyCycle(ElectionState.FOLLOWER_BALLOT.code(), 0);
+                assertEquals(2 * ofCandidateNs, consensus.electionTimeoutNs(), "failed=" + failed);
+            }
         }
     }
 

@@ -1,0 +1,119 @@
+package io.fencegate.cluster.aeron.election;
+
+import static io.aeron.cluster.ElectionFixture.LEADER_TIMEOUT_MS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.cluster.ElectionFixture;
+import io.aeron.cluster.ElectionState;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How long a leader or follower tolerates silence. */
+class NewTermTimeoutsTest {
+    private static final int SESSIONS = 10;
+    private static final long SESSIONS_MS = 500;
+    private static final long SILENCE_MAX_MS = 10_000;
+
+    private ElectionFixture member;
+    private NewTermTimeouts timeouts;
+    private long syncMs;
+
+    @BeforeEach
+    void attach(@TempDir final Path directory) throws IOException {
+        member = new ElectionFixture(directory);
+        timeouts = new NewTermTimeouts(member.context());
+        timeouts.attach(member.module(SESSIONS));
+    }
+
+    @AfterEach
+    void close() {
+        member.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSessionsTimeIsAddedToTheTimeout(final boolean leads) {
+        beginTerm(leads);
+
+        assertEquals(LEADER_TIMEOUT_MS + SESSIONS_MS, toleratedSilenceMs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstCommitEndsTheExtension(final boolean leads) {
+        beginTerm(leads);
+        member.context().commitPositionCounter().set(64);
+
+        assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSlowDiskAddsFourSyncsToEachHeartbeatUntilItRecovers(final boolean leads) {
+        syncMs = 300;
+        beginTerm(leads);
+        assertEquals(
+                MILLISECONDS.toNanos(LEADER_TIMEOUT_MS + 1200), member.context().leaderHeartbeatTimeoutNs());
+        assertEquals(LEADER_TIMEOUT_MS + SESSIONS_MS + 1200, toleratedSilenceMs());
+
+        member.receiveHeartbeats();
+        assertEquals(LEADER_TIMEOUT_MS + 1200, toleratedSilenceMs());
+
+        member.receiveHeartbeats();
+        endDutyCycle(ElectionState.CLOSED);
+        syncMs = 0;
+        assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
+    }
+
+    @Test
+    void aHeartbeatExactlyOneExtensionLaterIsNoticed() {
+        beginTerm(false);
+        member.advance(SESSIONS_MS);
+        member.receiveHeartbeats();
+        member.context().commitPositionCounter().set(64);
+
+        assertEquals(LEADER_TIMEOUT_MS, toleratedSilenceMs());
+    }
+
+    @Test
+    void aLeadersOwnHeartbeatsAreNotPostponed() {
+        syncMs = 300;
+        beginTerm(true);
+
+        assertEquals(0, member.lastHeartbeatNs());
+    }
+
+    private void beginTerm(final boolean leads) {
+        if (!leads) {
+            member.follow();
+        }
+        endDutyCycle(ElectionState.CANVASS);
+        member.advance(1000);
+        member.receiveHeartbeats();
+        endDutyCycle(ElectionState.CLOSED);
+    }
+
+    private long toleratedSilenceMs() {
+        long silenceMs = 0;
+        while (!member.hasTimedOut() && silenceMs < SILENCE_MAX_MS) {
+            endDutyCycle(ElectionState.CLOSED);
+            member.advance(1);
+            silenceMs++;
+        }
+        return silenceMs;
+    }
+
+    private void endDutyCycle(final ElectionState state) {
+        timeouts.onDutyCycle(
+                state.code(),
+                MILLISECONDS.toNanos(syncMs),
+                member.context().clusterClock().time());
+    }
+}
