@@ -6,6 +6,8 @@ import io.fencegate.assembly.output.Terminal;
 import io.fencegate.benchmarks.peers.PeersBenchmark;
 import io.fencegate.benchmarks.peers.PeersSize;
 import io.fencegate.benchmarks.peers.ReplicatedBenchmark;
+import io.fencegate.benchmarks.peers.fleet.FleetBenchmark;
+import io.fencegate.benchmarks.peers.fleet.FleetStep;
 import io.fencegate.benchmarks.peers.jobs.JobsBenchmark;
 import io.fencegate.benchmarks.peers.jobs.JobsSize;
 import io.fencegate.benchmarks.run.Benchmark;
@@ -13,6 +15,7 @@ import io.fencegate.benchmarks.run.Effort;
 import io.fencegate.benchmarks.run.Idling;
 import io.fencegate.benchmarks.testbed.Installation;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,16 +38,19 @@ import picocli.CommandLine.Parameters;
             "With --replicated, every system has three members and syncs each write. Blocking and pipelined"
                     + " writes are measured, and no locks.",
             "With --jobs, whole jobs such as lock, write and unlock are compared with Redis and Valkey, and a contended"
-                    + " lock with etcd and ZooKeeper."
+                    + " lock with etcd and ZooKeeper.",
+            "With --fleet, thousands of clients hold locks over TLS while the three servers are killed and restarted."
         },
         footer = {
             "",
             "Exit codes: 0 measured or skipped; 2 invalid usage;"
-                    + " 4 a peer failed or a response was wrong; 130 stopped by Ctrl-C."
+                    + " 4 a peer failed, a response was wrong or Fencegate lost a lock; 130 stopped by Ctrl-C."
         })
 final class PeersCommand implements Callable<Integer> {
     private static final double SECONDS_MIN = 0.01;
     private static final double SECONDS_MAX = 600;
+
+    private final Terminal terminal;
 
     @Mixin
     private final RunOptions options;
@@ -57,7 +63,7 @@ final class PeersCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description = "Systems to compare with: redis, valkey, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
                     + "; with --replicated: echo, etcd, zookeeper; with --jobs: redis, valkey, etcd, zookeeper"
-                    + " (default: all).")
+                    + "; with --fleet: fencegate, zookeeper (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -98,7 +104,23 @@ final class PeersCommand implements Callable<Integer> {
                             + " and libraries from Maven Central.")
     private boolean isInstall;
 
+    @Option(
+            names = "--fleet",
+            split = ",",
+            paramLabel = "STEP[=N]",
+            description = "Run these steps in order on one cluster. With their defaults, they are: connect=2000,"
+                    + " redis=8000 and udp=20 clients; idle=10 seconds; kill=1, kill-follower=1 and restart=1 times;"
+                    + " election=1000 candidates; churn=900 seconds; bulk=4 writers; burst=40000 acquires.")
+    private List<String> fleet;
+
+    @Option(
+            names = "--logs",
+            paramLabel = "DIR",
+            description = "With --fleet, keep the logs of servers and clients in this directory.")
+    private Path logs;
+
     PeersCommand(final Terminal terminal, final Interruption interruption) {
+        this.terminal = terminal;
         options = new RunOptions(terminal, interruption);
     }
 
@@ -112,7 +134,10 @@ final class PeersCommand implements Callable<Integer> {
             install(installable);
         }
         final Runner runner = options.begin(isReplicated ? "Replicated peers" : "Peers");
-        final Benchmark comparison = benchmark(PeersSize.of(chosen, writers(), length, seconds));
+        final Benchmark comparison = fleet != null
+                ? new FleetBenchmark(
+                        Installation.ofCheckout(), chosen, FleetStep.parse(fleet), logs, terminal::printNotice)
+                : benchmark(PeersSize.of(chosen, writers(), length, seconds));
         runner.run(new NamedBenchmark("peers", "the comparison with peers", comparison), Effort.FULL, Idling.fitting());
         return runner.finish(PeersBenchmark.CHART);
     }
@@ -126,6 +151,9 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private List<String> known() {
+        if (fleet != null) {
+            return FleetBenchmark.SYSTEMS;
+        }
         if (jobs.isChosen()) {
             return JobsSize.allPeers();
         }
@@ -145,6 +173,7 @@ final class PeersCommand implements Callable<Integer> {
             throw options.wrong("--jobs cannot be combined with --replicated or --writers");
         }
         jobs.check(options);
+        checkFleet();
         options.checkAmong("peer", names, known());
         if (windows != null && !isReplicated) {
             throw options.wrong("--window needs --replicated");
@@ -158,6 +187,23 @@ final class PeersCommand implements Callable<Integer> {
         options.check("--length", length, PeersSize.LENGTH_MIN, PeersSize.LENGTH_MAX);
         if (!(seconds >= SECONDS_MIN && seconds <= SECONDS_MAX)) {
             throw options.wrong("--seconds=" + seconds + " is out of range: " + SECONDS_MIN + " to " + SECONDS_MAX);
+        }
+    }
+
+    private void checkFleet() {
+        if (fleet == null) {
+            if (logs != null) {
+                throw options.wrong("--logs needs --fleet");
+            }
+            return;
+        }
+        if (jobs.isChosen() || isReplicated || writers != null) {
+            throw options.wrong("--fleet cannot be combined with --jobs, --replicated or --writers");
+        }
+        try {
+            FleetStep.parse(fleet);
+        } catch (final IllegalArgumentException invalid) {
+            throw options.wrong(invalid.getMessage());
         }
     }
 

@@ -18,7 +18,7 @@ import org.agrona.CloseHelper;
  * byte per character. A reply is a {@code String}, a {@code Long}, a {@code List} or null. Not thread-safe.
  */
 public final class RespConnection implements AutoCloseable {
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final InputStream in;
 
     /** An error reply. The connection stays usable. */
@@ -37,6 +37,12 @@ public final class RespConnection implements AutoCloseable {
 
     /** Connects to a port. The timeout also applies to each read. */
     public RespConnection(final int port, final int timeoutMs) throws IOException {
+        this(new Socket(), port, timeoutMs);
+    }
+
+    /** The same with an unconnected socket, such as one for TLS. */
+    public RespConnection(final Socket socket, final int port, final int timeoutMs) throws IOException {
+        this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(timeoutMs);

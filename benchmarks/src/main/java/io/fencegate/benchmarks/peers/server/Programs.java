@@ -71,6 +71,13 @@ public record Programs(List<Path> directories) {
         return command;
     }
 
+    /** Returns a JVM's command with more flags, which override the earlier ones. */
+    public static List<String> withFlags(final List<String> java, final String... flags) {
+        final List<String> command = new ArrayList<>(java);
+        command.addAll(command.indexOf("-cp"), List.of(flags));
+        return command;
+    }
+
     /** Returns the command in its own session if possible, so that Ctrl-C does not reach it before its owner. */
     public static List<String> apart(final List<String> command) {
         final Path setsid = ofMachine().find("setsid");

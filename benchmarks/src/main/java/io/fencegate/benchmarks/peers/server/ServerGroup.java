@@ -22,11 +22,12 @@ public final class ServerGroup implements AutoCloseable {
     public static final int MEMBERS = 3;
 
     private final List<ServerProcess> processes = new ArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
 
     /** The command line of a member. */
     @FunctionalInterface
-    interface Command {
+    public interface Command {
         List<String> of(int member, Path directory, List<Integer> firstPorts);
     }
 
@@ -36,23 +37,22 @@ public final class ServerGroup implements AutoCloseable {
     static ServerGroup start(
             final Path parent, final int portsEach, final Command command, final Predicate<ServerProcess> isReady)
             throws IOException {
+        return start(parent, freePorts(portsEach), command, isReady);
+    }
+
+    /** The same on the result of {@link #freePorts}. */
+    public static ServerGroup start(
+            final Path parent, final List<Integer> ports, final Command command, final Predicate<ServerProcess> isReady)
+            throws IOException {
         final ServerGroup group = new ServerGroup();
+        group.ports.addAll(ports);
         try {
-            while (group.ports.size() < MEMBERS) {
-                final int first = PortFinder.inARow("localhost", portsEach);
-                if (IntStream.range(first, first + portsEach).allMatch(ServerGroup::isFreeForTcp)) {
-                    group.ports.add(first);
-                }
-            }
             for (int member = 0; member < MEMBERS; member++) {
                 final Path directory = Files.createDirectories(parent.resolve("member" + member))
                         .toAbsolutePath();
+                group.commands.add(command.of(member, directory, ports));
                 group.processes.add(ServerProcess.start(
-                        command.of(member, directory, group.ports),
-                        directory,
-                        group.ports.get(member),
-                        "TERM",
-                        started -> true));
+                        group.commands.get(member), directory, group.ports.get(member), "TERM", started -> true));
             }
             for (final ServerProcess process : group.processes) {
                 process.await(isReady);
@@ -64,8 +64,25 @@ public final class ServerGroup implements AutoCloseable {
         }
     }
 
+    /** Returns each member's first port of so many free ones in a row. */
+    public static List<Integer> freePorts(final int portsEach) {
+        final List<Integer> ports = new ArrayList<>();
+        while (ports.size() < MEMBERS) {
+            final int first = PortFinder.inARow("localhost", portsEach);
+            if (IntStream.range(first, first + portsEach).allMatch(ServerGroup::isFreeForTcp)) {
+                ports.add(first);
+            }
+        }
+        return ports;
+    }
+
+    /** Returns the addresses at an offset from the members' first ports, separated by commas. */
+    public static String loopback(final List<Integer> ports, final int offset) {
+        return ports.stream().map(port -> "127.0.0.1:" + (port + offset)).collect(Collectors.joining(","));
+    }
+
     /** Joins ports with commas. */
-    static String join(final List<Integer> ports) {
+    public static String join(final List<Integer> ports) {
         return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
@@ -97,6 +114,16 @@ public final class ServerGroup implements AutoCloseable {
     /** {@return whether every member still runs} */
     public boolean isAlive() {
         return processes.stream().allMatch(ServerProcess::isAlive);
+    }
+
+    /** Ends a member with SIGKILL. */
+    public void kill(final int member) {
+        processes.get(member).kill();
+    }
+
+    /** Stops a member if it still runs, and starts it again. It does not wait until that is ready. */
+    public void restart(final int member) throws IOException {
+        processes.set(member, processes.get(member).restart(commands.get(member)));
     }
 
     @Override

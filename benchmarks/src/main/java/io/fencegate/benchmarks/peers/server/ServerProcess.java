@@ -93,6 +93,19 @@ public final class ServerProcess implements AutoCloseable {
         return process.toHandle();
     }
 
+    /** Sends SIGKILL, and waits for the exit. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    /** Stops the server if it still runs, and starts another in its directory without waiting. The old log is kept. */
+    ServerProcess restart(final List<String> command) throws IOException {
+        close();
+        process.onExit().join();
+        Files.move(log, log.resolveSibling("server-" + process.pid() + ".log"));
+        return start(command, log.getParent(), port, stopSignal, started -> true);
+    }
+
     /** Runs a task while the server is suspended, and returns its result. */
     public <T> T whileSuspended(final Callable<T> task) throws Exception {
         signal("STOP");
@@ -135,7 +148,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Whether it has printed a line that starts with {@code READY}. */
-    boolean hasPrintedReady() {
+    public boolean hasPrintedReady() {
         try {
             return Files.readAllLines(log, StandardCharsets.ISO_8859_1).stream()
                     .anyMatch(line -> line.startsWith("READY"));

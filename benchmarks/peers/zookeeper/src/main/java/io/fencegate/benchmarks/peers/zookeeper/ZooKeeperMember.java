@@ -15,7 +15,8 @@ public final class ZooKeeperMember {
      * Serves until the input ends.
      *
      * @param args the member's index, its directory, and each member's first port, separated by commas; a member has
-     *     three ports in a row, for clients, the quorum and elections
+     *     three ports in a row, for clients, the quorum and elections. A further argument is a PEM file with a key and
+     *     its certificate, for TLS on a fourth port.
      * @throws Exception if it does not start
      */
     public static void main(final String[] args) throws Exception {
@@ -34,6 +35,15 @@ public final class ZooKeeperMember {
                 "clientPortAddress=127.0.0.1",
                 // All clients come from one address.
                 "maxClientCnxns=0"));
+        if (args.length > 3) {
+            lines.addAll(List.of(
+                    "secureClientPort=" + (Integer.parseInt(ports[member]) + 3),
+                    "secureClientPortAddress=127.0.0.1",
+                    "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
+                    "ssl.keyStore.location=" + args[3],
+                    "ssl.trustStore.location=" + args[3],
+                    "ssl.clientAuth=none"));
+        }
         for (int i = 0; i < ports.length; i++) {
             final int port = Integer.parseInt(ports[i]);
             lines.add("server." + (i + 1) + "=127.0.0.1:" + (port + 1) + ":" + (port + 2));
