@@ -157,7 +157,10 @@ record Explanation(String problem, String advice) {
             case TOKENS_EXHAUSTED -> new Explanation("The sequencer has no higher token to issue", "");
             case TOO_MANY_LEASES, TOO_MANY_WAITERS, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_CLIENTS, TOO_MANY_WATCHES ->
                 new Explanation(
-                        "The sequencer has reached its limit " + LeaseLimit.namesBehind(verdict),
+                        "The sequencer has reached its limit " + LeaseLimit.namesBehind(verdict)
+                                + (verdict == LeaseVerdict.TOO_MANY_WAITERS
+                                        ? ", or a proxy has too many commands waiting"
+                                        : ""),
                         "Retry later, or raise it with fencegate sequencer limits.");
             case BAD_SEAL ->
                 new Explanation(

@@ -1,0 +1,148 @@
+package io.fencegate.proxy.sequencer;
+
+import io.fencegate.client.sequencer.CommandOutlet;
+import io.fencegate.core.grant.LeaseVerdict;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/**
+ * Sends {@code Detach} for a client that has left a wait or a watch behind, so that the sequencer skips the wait and
+ * ends the watch. Below feature level 7, only the end of the session has that effect.
+ */
+final class Detacher {
+    static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Below level 7, the sequencer keeps a route for each client of a session, and has only so many. */
+    private static final int CLOSED_STREAMS_MAX = 256;
+
+    /** A new session loses the responses in flight, so slow commits need time between two. */
+    static final long SESSION_MIN_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Detaching it asks for the feature level, and makes the leader queue the session's responses. */
+    private static final long NO_CLIENT = 0;
+
+    private static final int IN_FLIGHT_MAX = 256;
+
+    /** The number of waits and watches of each client ID, in all streams. */
+    private final Map<Long, Integer> subscriptions = new HashMap<>();
+
+    /** The clients to detach once they have no other subscription. */
+    private final Set<Long> deferred = new HashSet<>();
+
+    private final Set<Long> unsent = new LinkedHashSet<>();
+
+    /** When each client's command was sent, oldest first. */
+    private final Map<Long, Long> inFlight = new LinkedHashMap<>();
+
+    private final long requestId = ThreadLocalRandom.current().nextLong() | 1;
+    private long sessionStartNs;
+    private long closedStreams;
+    private long queryPauseNs;
+    private long queryDueNs;
+    private boolean isQueryAnswered;
+    private boolean isSupported;
+    private boolean hasFailed;
+
+    void onSubscribed(final long clientId) {
+        subscriptions.merge(clientId, 1, Integer::sum);
+        if (unsent.remove(clientId) || inFlight.remove(clientId) != null) {
+            deferred.add(clientId);
+        }
+    }
+
+    /** {@code isAbandoned} says that the sequencer may still have the wait or watch. */
+    void onUnsubscribed(final long clientId, final boolean isAbandoned) {
+        if (isAbandoned) {
+            deferred.add(clientId);
+        }
+        final boolean isLast = subscriptions.compute(clientId, (id, count) -> count == 1 ? null : count - 1) == null;
+        if (isLast && deferred.remove(clientId)) {
+            unsent.add(clientId);
+        }
+    }
+
+    void onStreamClosed() {
+        closedStreams++;
+    }
+
+    void onNewEpoch(final long nowNs) {
+        unsent.addAll(inFlight.keySet());
+        inFlight.clear();
+        isQueryAnswered = false;
+        queryPauseNs = REPEAT_NS;
+        queryDueNs = nowNs;
+    }
+
+    /** The end of the previous session has detached all of its clients. */
+    void onNewSession(final long nowNs) {
+        sessionStartNs = nowNs;
+        deferred.clear();
+        unsent.clear();
+        inFlight.clear();
+        closedStreams = 0;
+        hasFailed = false;
+    }
+
+    /** Sends the commands that are due, and returns their number. */
+    int send(final CommandOutlet outlet, final long nowNs) {
+        int count = 0;
+        if (!isQueryAnswered && nowNs >= queryDueNs && trySend(outlet, NO_CLIENT)) {
+            // The sequencer counts each refusal, so an older one is asked less and less often.
+            queryDueNs = nowNs + queryPauseNs;
+            queryPauseNs *= 2;
+            count++;
+        }
+        while (!inFlight.isEmpty() && nowNs - inFlight.values().iterator().next() >= REPEAT_NS) {
+            final Long clientId = inFlight.keySet().iterator().next();
+            inFlight.remove(clientId);
+            unsent.add(clientId);
+            hasFailed = true;
+        }
+        for (; !unsent.isEmpty() && inFlight.size() < IN_FLIGHT_MAX; count++) {
+            final Long clientId = unsent.iterator().next();
+            if (!trySend(outlet, clientId)) {
+                break;
+            }
+            unsent.remove(clientId);
+            inFlight.put(clientId, nowNs);
+        }
+        return count;
+    }
+
+    private boolean trySend(final CommandOutlet outlet, final long clientId) {
+        final DirectBuffer command = Messages.detach(clientId, requestId);
+        return outlet.offer(command, 0, command.capacity()) > 0;
+    }
+
+    /** Takes a response that belongs to no client's request. */
+    void onResponse(final Request.Key key, final DirectBuffer response) {
+        if (key.requestId() != requestId) {
+            return;
+        }
+        if (Messages.verdict(response) == LeaseVerdict.MALFORMED) {
+            isSupported = false;
+        } else if (Messages.verdict(response) != LeaseVerdict.NOT_FOUNDED) {
+            isSupported = true;
+            isQueryAnswered = true;
+            inFlight.remove(key.clientId());
+        }
+    }
+
+    /** Whether the sequencer is known to be at feature level 7. */
+    boolean isSupported() {
+        return isSupported;
+    }
+
+    boolean needsNewSession(final long nowNs) {
+        return !isSupported
+                && (hasFailed || closedStreams >= CLOSED_STREAMS_MAX)
+                && nowNs - sessionStartNs >= SESSION_MIN_NS;
+    }
+}
