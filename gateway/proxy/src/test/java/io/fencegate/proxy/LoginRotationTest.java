@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.Follower;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.relay.ProxyAddresses;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.access.Principal;
@@ -24,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +77,7 @@ class LoginRotationTest {
 
             Files.writeString(file, "alice:" + OLD);
             credentials = bookOf(NEW);
+            Await.until(() -> isRefusedByProxy(proxy.url()));
             balancer.breakAndForwardTo(proxy.port());
             Await.until(() -> gate.failure().orElse(null) instanceof LoginRefusedException);
             Files.writeString(file, "alice:" + NEW);
@@ -109,6 +114,19 @@ class LoginRotationTest {
                 replay.readAll(record -> replayed.incrementAndGet());
             }
             assertEquals(1, replayed.get());
+        }
+    }
+
+    /** A proxy admits a retired secret for a few more seconds. */
+    private static boolean isRefusedByProxy(final String url) {
+        final ProxyAddresses addresses = ConnectionString.parse(url).proxies().orElseThrow();
+        try {
+            new RelayLink(addresses, Login.of("alice", OLD))
+                    .await(TimeUnit.MINUTES.toNanos(1))
+                    .close();
+            return false;
+        } catch (final LoginRefusedException refused) {
+            return true;
         }
     }
 

@@ -15,5 +15,5 @@ import java.util.concurrent.TimeUnit;
 record BackendLimits(
         int writersMax, long readBytesMax, long appendBytesMax, int sessionsMax, long idleNs, long loginValidNs) {
     static final BackendLimits DEFAULT = new BackendLimits(
-            50_000, 64L << 20, 128L << 20, 64, TimeUnit.SECONDS.toNanos(30), TimeUnit.SECONDS.toNanos(5));
+            50_000, 64L << 20, 128L << 20, 512, TimeUnit.SECONDS.toNanos(30), TimeUnit.SECONDS.toNanos(5));
 }

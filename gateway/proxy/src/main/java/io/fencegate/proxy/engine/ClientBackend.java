@@ -8,6 +8,7 @@ import io.fencegate.proxy.backend.Caller;
 import io.fencegate.proxy.backend.Upstreams;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.proxy.metrics.ProxyCounters;
+import io.fencegate.proxy.sequencer.SharedSessions;
 import io.fencegate.proxy.upstream.Servers;
 import java.util.HashSet;
 import java.util.List;
@@ -28,22 +29,25 @@ public final class ClientBackend implements Backend {
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Set<ClientCaller> callers = new HashSet<>();
-    private final LoginWorkers workers = new LoginWorkers();
+    private final LoginWorkers workers;
     private final BackendContext context;
     private final Session own;
     private final Logins logins;
     private final ServerMonitor monitor;
     private final Servers servers;
+    private final SharedSessions sharedSessions;
     private boolean isStarted;
     private boolean isClosed;
 
     private ClientBackend(final ClientConfig config, final BackendLimits limits) {
+        workers = new LoginWorkers(config);
         final Login login = config.login().derivingKeysOn(this::deriveOwnKey);
         context = new BackendContext(limits, config.callTimeoutNs());
         own = new Session(context, FencegateClient.connectLazily(config.withLogin(login)), login);
         logins = new Logins(context, config, workers);
         monitor = new ServerMonitor(own.client);
         servers = new Servers(config);
+        sharedSessions = new SharedSessions(config);
     }
 
     /**
@@ -90,13 +94,14 @@ public final class ClientBackend implements Backend {
 
     /** A relay can send any message, such as an operator's, so it never gets the proxy's own login. */
     private Upstreams upstreamsOf(final Session session) {
-        return servers.of(session == own ? Login.NONE : session.login);
+        final Login login = session == own ? Login.NONE : session.login;
+        return sharedSessions.of(login, servers.of(login));
     }
 
     @Override
     public int doWork(final long nowNs) {
         monitor.poll(nowNs);
-        return own.poll(nowNs) + logins.poll(nowNs) + servers.poll() + context.runTasks();
+        return own.poll(nowNs) + logins.poll(nowNs) + sharedSessions.poll(nowNs) + servers.poll() + context.runTasks();
     }
 
     @Override
@@ -106,7 +111,7 @@ public final class ClientBackend implements Backend {
 
     @Override
     public boolean hasWaiters() {
-        return context.waitingCalls > 0;
+        return context.waitingCalls > 0 || sharedSessions.expectsMessages();
     }
 
     @Override
@@ -158,7 +163,7 @@ public final class ClientBackend implements Backend {
             List.copyOf(callers).forEach(ClientCaller::close);
             runWhile(() -> context.calls > 0, CLOSE_TIMEOUT_NS);
         } finally {
-            CloseHelper.closeAll(servers, logins, own.client, workers);
+            CloseHelper.closeAll(sharedSessions, servers, logins, own.client, workers);
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -27,6 +27,8 @@ final class LoginWorkers implements AutoCloseable {
 
     private final ExecutorService housekeeping = Executors.newSingleThreadExecutor(Worker::new);
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
+    private final ExecutorService probing = Executors.newSingleThreadExecutor(Worker::new);
+    private final LoginProbes probes;
     private volatile boolean isClosed;
 
     /**
@@ -46,6 +48,10 @@ final class LoginWorkers implements AutoCloseable {
         }
     }
 
+    LoginWorkers(final ClientConfig config) {
+        probes = new LoginProbes(config);
+    }
+
     /**
      * Derives a key at once, unless the caller is the event loop. That happens after a credentials file has changed.
      */
@@ -55,6 +61,15 @@ final class LoginWorkers implements AutoCloseable {
         } else if (!isClosed) {
             housekeeping.execute(derivation);
         }
+    }
+
+    /** Starts a {@link LoginProbe}. Unless that succeeds, a whole check follows. */
+    void probe(final ClientConfig config, final Consumer<Outcome> receiver) {
+        probes.add(new LoginProbes.Job(
+                config,
+                () -> outcomes.add(new Outcome(null, null, receiver)),
+                () -> outcomes.add(new Outcome(null, null, undecided -> check(config, false, receiver)))));
+        probing.execute(probes::runAll);
     }
 
     /** Starts a check. Only a first one keeps its client. */
@@ -112,10 +127,11 @@ final class LoginWorkers implements AutoCloseable {
         isClosed = true;
         firstChecks.shutdownNow();
         laterChecks.shutdownNow();
+        probing.shutdownNow();
         housekeeping.shutdown();
         discardIfClosed();
-        try {
-            for (final ExecutorService pool : List.of(firstChecks, laterChecks, housekeeping)) {
+        try (probes) {
+            for (final ExecutorService pool : List.of(firstChecks, laterChecks, probing, housekeeping)) {
                 pool.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             }
         } catch (final InterruptedException interrupted) {

@@ -6,14 +6,17 @@ import io.fencegate.client.login.Login;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.proxy.backend.Failure;
 import io.fencegate.proxy.backend.Result;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The sessions of logged-in principals: one for each principal and secret. The proxy stores no credentials. It admits a
@@ -28,18 +31,28 @@ final class Logins implements AutoCloseable {
 
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final List<Account> accounts = new ArrayList<>();
+    private final Map<Key, Account> accounts = new HashMap<>();
+
+    /** The accounts that have a session. */
+    private final List<Account> admitted = new ArrayList<>();
+
     private final BackendContext context;
     private final ClientConfig config;
     private final LoginWorkers workers;
     private final SecureRandom random = new SecureRandom();
+
+    /** Makes the digests unpredictable, so that the duration of a lookup says nothing about a secret. */
+    private final String salt = Long.toHexString(random.nextLong()) + Long.toHexString(random.nextLong());
+
     private long sweptNs = System.nanoTime();
+
+    private record Key(String principal, String secretDigest) {}
 
     /** A principal with one secret. Without a session, its first check is in progress. */
     private static final class Account {
         private final Set<LoginCall> waiting = new LinkedHashSet<>();
         private final Login login;
-        private final byte[] digest;
+        private final Key key;
         private Session session;
 
         /** By the monotonic clock, because a pause of the proxy must not extend it. */
@@ -48,9 +61,9 @@ final class Logins implements AutoCloseable {
         private boolean isValid;
         private boolean isChecking;
 
-        Account(final Login login, final byte[] digest) {
+        Account(final Login login, final Key key) {
             this.login = login;
-            this.digest = digest;
+            this.key = key;
         }
     }
 
@@ -111,13 +124,10 @@ final class Logins implements AutoCloseable {
     }
 
     private Account accountOf(final String principal, final String secret, final Result<Void> result) {
-        // Digests have one length, so comparing them takes constant time.
-        final byte[] digest = Sha256.of(secret);
-        for (final Account account : accounts) {
-            if (MessageDigest.isEqual(account.digest, digest)
-                    & account.login.principal().name().equals(principal)) {
-                return account;
-            }
+        final Key key = new Key(principal, HexFormat.of().formatHex(Sha256.of(salt + secret)));
+        final Account known = accounts.get(key);
+        if (known != null) {
+            return known;
         }
         final Login login;
         try {
@@ -130,8 +140,8 @@ final class Logins implements AutoCloseable {
             result.onFailure(Failures.overloaded("Too many logins are being checked: max=" + PENDING_MAX));
             return null;
         }
-        final Account account = new Account(login.requiringServerSignature().derivingKeysOn(workers::derive), digest);
-        accounts.add(account);
+        final Account account = new Account(login.requiringServerSignature().derivingKeysOn(workers::derive), key);
+        accounts.put(key, account);
         return account;
     }
 
@@ -143,13 +153,17 @@ final class Logins implements AutoCloseable {
     }
 
     private void check(final Account account) {
-        if (!account.isChecking) {
-            final long startNs = System.nanoTime();
-            account.isChecking = true;
-            workers.check(
-                    config.withLogin(account.login).withClientId(random.nextLong()),
-                    account.session == null,
-                    outcome -> onChecked(account, startNs, outcome));
+        if (account.isChecking) {
+            return;
+        }
+        account.isChecking = true;
+        final long startNs = System.nanoTime();
+        final ClientConfig withLogin = config.withLogin(account.login).withClientId(random.nextLong());
+        final Consumer<LoginWorkers.Outcome> receiver = outcome -> onChecked(account, startNs, outcome);
+        if (account.isValid && !account.session.isRefused()) {
+            workers.probe(withLogin, receiver);
+        } else {
+            workers.check(withLogin, account.session == null, receiver);
         }
     }
 
@@ -168,7 +182,7 @@ final class Logins implements AutoCloseable {
             failure = wrongCredentials();
         }
         if (account.session == null) {
-            accounts.remove(account);
+            accounts.remove(account.key);
         }
         for (final LoginCall call : List.copyOf(account.waiting)) {
             call.fail(failure);
@@ -179,8 +193,8 @@ final class Logins implements AutoCloseable {
     private Failure adopt(final Account account, final FencegateClient client) {
         final int sessionsMax = context.limits.sessionsMax();
         if (sessionCount() >= sessionsMax) {
-            accounts.stream()
-                    .filter(other -> other.session != null && !other.isChecking && !other.session.isInUse())
+            admitted.stream()
+                    .filter(other -> !other.isChecking && !other.session.isInUse())
                     .min(Comparator.comparingLong(other -> other.session.usedNs()))
                     .ifPresent(this::remove);
         }
@@ -189,22 +203,21 @@ final class Logins implements AutoCloseable {
             return Failures.overloaded("Too many principals are logged in: max=" + sessionsMax);
         }
         account.session = new Session(context, client, account.login);
+        admitted.add(account);
         return null;
     }
 
     /** Leaves out the idle sessions, which give way to a new principal. */
     int sessionsInUse() {
         int count = 0;
-        for (int i = 0; i < accounts.size(); i++) {
-            final Session session = accounts.get(i).session;
-            count += session != null && session.isInUse() ? 1 : 0;
+        for (int i = 0; i < admitted.size(); i++) {
+            count += admitted.get(i).session.isInUse() ? 1 : 0;
         }
         return count;
     }
 
     int sessionCount() {
-        return (int)
-                accounts.stream().filter(account -> account.session != null).count();
+        return admitted.size();
     }
 
     /** Polls the sessions, takes the outcomes of checks, and closes unused sessions. Returns the work count. */
@@ -213,15 +226,14 @@ final class Logins implements AutoCloseable {
             return 0;
         }
         int workCount = workers.poll();
-        for (int i = 0; i < accounts.size(); i++) {
-            final Session session = accounts.get(i).session;
-            workCount += session == null ? 0 : session.poll(realNs);
+        for (int i = 0; i < admitted.size(); i++) {
+            workCount += admitted.get(i).session.poll(realNs);
         }
         if (realNs - sweptNs >= SWEEP_INTERVAL_NS) {
             sweptNs = realNs;
             final long nowNs = context.nowNs();
-            for (final Account account : List.copyOf(accounts)) {
-                if (account.session != null && account.session.isRefused()) {
+            for (final Account account : List.copyOf(admitted)) {
+                if (account.session.isRefused()) {
                     onRefused(account);
                 }
                 if (!account.isChecking && account.session.isExpired(nowNs)) {
@@ -242,18 +254,16 @@ final class Logins implements AutoCloseable {
     }
 
     private void remove(final Account account) {
-        accounts.remove(account);
+        accounts.remove(account.key);
+        admitted.remove(account);
         account.session.writers.close();
         workers.closeLater(account.session.client);
     }
 
     @Override
     public void close() {
-        for (final Account account : accounts) {
-            if (account.session != null) {
-                workers.closeLater(account.session.client);
-            }
-        }
+        admitted.forEach(account -> workers.closeLater(account.session.client));
+        admitted.clear();
         accounts.clear();
     }
 }

@@ -3,8 +3,10 @@ package io.fencegate.proxy.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.ClientConfig;
+import io.fencegate.client.login.Login;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -134,7 +137,21 @@ class SecuredBackendTest {
                     after.login("alice", "not her secret at all").verdict());
             after.login("alice", SECRET).value();
             assertNull((isSequencerDown ? after.append(ticket, 0, "a") : after.renew(ticket)).failure());
+            assertTrue(isAcceptedByProbe(own, SECRET));
+            assertFalse(isAcceptedByProbe(own, "not her secret at all"));
         }
+    }
+
+    private static boolean isAcceptedByProbe(final SecuredServers probed, final String secret) {
+        final ClientConfig config =
+                probed.clientConfig().withLogin(Login.of("alice", secret).requiringServerSignature());
+        final List<Boolean> results = new ArrayList<>();
+        try (LoginProbes probes = new LoginProbes(config)) {
+            probes.add(new LoginProbes.Job(config, () -> results.add(true), () -> results.add(false)));
+            probes.runAll();
+        }
+        assertEquals(1, results.size());
+        return results.get(0);
     }
 
     @Test

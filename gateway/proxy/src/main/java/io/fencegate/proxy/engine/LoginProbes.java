@@ -1,0 +1,77 @@
+package io.fencegate.proxy.engine;
+
+import io.aeron.exceptions.AeronException;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.ClientThread;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/** Runs several {@link LoginProbe}s at a time over one Aeron client. Any thread may add one, and one thread runs them. */
+final class LoginProbes implements AutoCloseable {
+    /** Each takes a session at the sequencer for a moment. */
+    private static final int RUNNING_MAX = 16;
+
+    private final Queue<Job> waiting = new ConcurrentLinkedQueue<>();
+    private final Map<LoginProbe, Job> running = new LinkedHashMap<>();
+    private final ClientThread thread = new ClientThread();
+    private final AeronLink link;
+
+    /** One of the two callbacks runs, on the probes' thread. */
+    record Job(ClientConfig config, Runnable onAccepted, Runnable onFailed) {}
+
+    LoginProbes(final ClientConfig config) {
+        link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
+    }
+
+    void add(final Job job) {
+        waiting.add(job);
+    }
+
+    /** Blocks until all probes have ended, or the thread is interrupted. */
+    void runAll() {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy();
+        thread.enterAlone();
+        try {
+            while ((!running.isEmpty() || !waiting.isEmpty())
+                    && !Thread.currentThread().isInterrupted()) {
+                if (running.size() < RUNNING_MAX && !waiting.isEmpty()) {
+                    final Job job = waiting.remove();
+                    running.put(new LoginProbe(link, job.config()), job);
+                }
+                running.keySet().stream().filter(LoginProbes::poll).toList().forEach(this::end);
+                thread.onQuiescent();
+                idle.idle();
+            }
+        } finally {
+            List.copyOf(running.keySet()).forEach(this::end);
+            thread.exit(true);
+        }
+    }
+
+    private static boolean poll(final LoginProbe probe) {
+        try {
+            return probe.poll(System.nanoTime());
+        } catch (final AeronException | IllegalStateException driverLost) {
+            return true;
+        }
+    }
+
+    private void end(final LoginProbe probe) {
+        try (probe) {
+            final Job job = running.remove(probe);
+            (probe.isAccepted() ? job.onAccepted() : job.onFailed()).run();
+        }
+    }
+
+    /** Call it after {@link #runAll()} has returned. */
+    @Override
+    public void close() {
+        link.close();
+    }
+}
