@@ -12,6 +12,7 @@
       - SnapshotLimits, if the limits were ever changed;
       - if there are access rules, a SnapshotAccess for their revision and then one for each rule;
       - each SnapshotClient, followed by its SnapshotEnded and SnapshotAnswer records;
+      - each SnapshotRetired;
       - each SnapshotLease, followed by its SnapshotWait records;
       - SnapshotGrantDelay, if there was one, and a SnapshotLease without holder and token for each queue that waits
         for its end, followed by its SnapshotWait records;
@@ -199,6 +200,12 @@
 
     <sbe:message name="SnapshotGrantDelay" id="31" description="Only if the cluster was bootstrapped with a grant delay, which no release below feature level 6 accepts">
         <field name="endMs" id="1" type="int64" description="When grants start"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotRetired" id="32" description="A run of request IDs of an idle client that has made room for a new one; from feature level 7">
+        <field name="clientId" id="1" type="int64" description="The client"/>
+        <field name="requestId" id="2" type="int64" description="An Acquire with this ID, or one just below it, is a late copy"/>
+        <field name="idleSinceMs" id="3" type="int64" description="When the client was last active"/>
     </sbe:message>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, if they were ever changed">

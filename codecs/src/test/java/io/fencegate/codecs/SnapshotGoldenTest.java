@@ -24,6 +24,7 @@ import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotProgressEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
+import io.fencegate.codecs.snapshot.SnapshotRetiredEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
@@ -257,6 +258,7 @@ class SnapshotGoldenTest {
     }
 
     private void encodeFeatures() {
+put("SnapshotRetired", new SnapshotRetiredEncoder().wrapAndApplyHeader(buffer, 0, header).clientId(1).requestId(2).idleSinceMs(3).encodedLength());
         put(
                 "SnapshotGrantDelay",
                 new SnapshotGrantDelayEncoder()

@@ -172,6 +172,7 @@ class WireGoldenTest {
         LimitMessages.addTo(messages);
         RegistryMessages.addTo(messages);
         MinimumHoldMessages.addTo(messages);
+        SharedSessionMessages.addTo(messages);
         ReplayMessages.addTo(messages);
         LoginMessages.addTo(messages);
         IdentityMessages.addTo(messages);

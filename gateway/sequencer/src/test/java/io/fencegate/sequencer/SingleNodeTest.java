@@ -257,7 +257,7 @@ class SingleNodeTest {
                         && shown.getOrDefault("5200/0", 0L) > 0;
             });
         }
-        assertEquals((long) LeaseLimits.DEFAULT.watches(), shown.get("5209/" + LeaseLimit.WATCHES.code()));
+        assertEquals((long) LeaseLimits.DEFAULT.waiters(), shown.get("5209/" + LeaseLimit.WAITERS.code()));
         assertEquals(
                 (long) LeaseLimits.DEFAULT.watchesPerSession(),
                 shown.get("5209/" + LeaseLimit.WATCHES_PER_SESSION.code()));

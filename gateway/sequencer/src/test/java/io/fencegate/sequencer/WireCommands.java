@@ -9,6 +9,7 @@ import io.fencegate.codecs.wire.DescribeAccessEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
 import io.fencegate.codecs.wire.DescribeKeysEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
+import io.fencegate.codecs.wire.DetachEncoder;
 import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -216,6 +217,16 @@ public final class WireCommands {
                 .wrapAndApplyHeader(buffer, offset, header)
                 .clientId(clientId)
                 .requestId(requestId);
+        return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+    }
+
+    /** Encodes a {@code Detach}, and returns its length. */
+    public int detach(final long clientId, final long requestId) {
+        final DetachEncoder encoder = new DetachEncoder()
+                .wrapAndApplyHeader(buffer, offset, header)
+                .clientId(clientId)
+                .requestId(requestId);
+        header.version(5);
         return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
     }
 

@@ -89,10 +89,10 @@ final class MetricHelp {
             case "positionLogStart" -> "First log position that this node retains, in bytes.";
             case "leases" -> "Leases currently held.";
             case "waiters" -> "Requests waiting for a lease.";
-            case "clients" -> "Clients tracked by the lease table.";
+            case "clients" -> "Clients that count towards the limit of the lease table.";
             case "watches" -> "Active watches.";
             case "waitersPerResource" -> "Length of the longest queue.";
-            case "watchesPerSession" -> "Watches in the session that has the most.";
+            case "watchesPerSession" -> "Watches of the client that has the most.";
             case "accessRules" -> "Access rules, of which there can be " + AccessTable.RULES_MAX + ".";
             case "watchesDropped" -> "Times that a watcher fell behind.";
             case "leaseEvents" -> "Lease events in the log so far.";

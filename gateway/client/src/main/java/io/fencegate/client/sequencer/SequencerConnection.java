@@ -51,7 +51,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
     private final String ingressEndpoints;
     private final EgressChannel egressChannel;
     private final LoginSupplier logins;
-    private final EgressHandler adapter;
+    private final RepeatFilter repeats;
     private final Egress egress = new Egress();
     private final GrantWakeUp grants = new GrantWakeUp();
     private final RetryTimer connectTimer;
@@ -116,7 +116,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         this.logins = logins;
         this.connectTimer = connectTimer;
         this.backoff = backoff;
-        this.adapter = adapter;
+        this.repeats = new RepeatFilter(this::offerToLeader, adapter, System::nanoTime);
     }
 
     private static DirectBuffer encodeKeepAlive() {
@@ -172,11 +172,15 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
                 ipc.wake();
             }
         }
-        return workCount + probeIfDue(nowNs);
+        return workCount + probeIfDue(nowNs) + repeats.poll();
     }
 
     /** Tells slow commits from a lost leader. A new session would lose the responses, and wait for those commits too. */
     private int probeIfDue(final long nowNs) {
+        if (!isAwaitingResponse && repeats.needsSignOfLife()) {
+            isAwaitingResponse = true;
+            probeNs = nowNs;
+        }
         if (!isAwaitingResponse || nowNs - probeNs < 0 || !egress.tryProbe(cluster)) {
             return 0;
         }
@@ -265,7 +269,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         hasResponse = false;
         isAwaitingResponse = false;
         grants.detach();
-        adapter.onNewEpoch();
+        repeats.onNewEpoch();
     }
 
     /** Closes the session, which a later poll replaces after the backoff. Takes the monotonic clock. */
@@ -285,6 +289,14 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         if (cluster == null) {
             return Publication.NOT_CONNECTED;
         }
+        final long result = repeats.offer(buffer, offset, length);
+        if (repeats.needsSignOfLife()) {
+            probeIfDue(System.nanoTime());
+        }
+        return result;
+    }
+
+    private long offerToLeader(final DirectBuffer buffer, final int offset, final int length) {
         final long result = cluster.offer(buffer, offset, length);
         onOffered();
         if (!isAwaitingResponse) {
@@ -348,7 +360,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         @Override
         protected void onLeaderAlive() {
             isAwaitingResponse = false;
-            adapter.onMessage(SIGN_OF_LIFE, 0, SIGN_OF_LIFE.capacity());
+            repeats.onMessage(SIGN_OF_LIFE, 0, SIGN_OF_LIFE.capacity());
         }
 
         @Override
@@ -362,7 +374,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
             egressSessionId = header.sessionId();
             hasResponse = true;
             isAwaitingResponse = false;
-            adapter.onMessage(buffer, offset, length);
+            repeats.onMessage(buffer, offset, length);
         }
 
         @Override

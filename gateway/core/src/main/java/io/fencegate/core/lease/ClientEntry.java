@@ -146,6 +146,10 @@ final class ClientEntry extends IntrusiveList.Link<ClientEntry> {
         return leases + waits > 0;
     }
 
+    int leases() {
+        return leases;
+    }
+
     boolean isWaiting() {
         return waits > 0;
     }

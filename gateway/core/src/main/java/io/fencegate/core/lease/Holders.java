@@ -41,6 +41,12 @@ public final class Holders {
         return client == null ? Principal.ANONYMOUS : client.principal();
     }
 
+    /** Returns whether a client is in any queue. */
+    public boolean isWaiting(final long clientId) {
+        final ClientEntry client = clients.find(clientId);
+        return client != null && client.isWaiting();
+    }
+
     /** Visits each label with its client ID, in the same order on every node. */
     public void forEachLabel(final ObjLongConsumer<Label> visitor) {
         clients.forEach(client -> {

@@ -213,6 +213,11 @@ public record LeaseMachineState(LogClock clock, TokenSequence tokens, LeaseTable
         }
 
         @Override
+        public void onRetired(final long clientId, final long requestId, final long idleSinceMs) {
+            cache.retired().add(clientId, requestId, idleSinceMs);
+        }
+
+        @Override
         public void onGrantsWithheld(final long endMs) {
             check(endMs > 0 && leases.withheld().endMs() == 0, "invalid or repeated grant delay", endMs);
             leases.withheld().until(endMs);

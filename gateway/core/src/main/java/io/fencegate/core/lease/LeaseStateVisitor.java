@@ -116,6 +116,9 @@ public interface LeaseStateVisitor {
      */
     default void onGrantsWithheld(final long endMs) {}
 
+    /** The highest of a run of request IDs of a client that has made room for a new one. It follows the clients. */
+    default void onRetired(final long clientId, final long requestId, final long idleSinceMs) {}
+
     /**
      * The next wait for the preceding lease.
      *

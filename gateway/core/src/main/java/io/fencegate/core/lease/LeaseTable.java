@@ -342,6 +342,21 @@ public final class LeaseTable {
         }
     }
 
+    /**
+     * Switches to the rules of feature level 7. Idle clients make room for new ones, watches are limited for each client
+     * and move to any session, and the default limits rise.
+     */
+    public void enableSharedSessions() {
+        limits.raiseDefaults();
+        cache.enableSharedSessions();
+        watches.enableSharedSessions();
+    }
+
+    /** Ends the watches that one client has in a session. Its leases and waits continue. */
+    public void detach(final long clientId, final long sessionId) {
+        watches.detach(clientId, sessionId);
+    }
+
     /** Ends the watches of a closed session. Its clients' leases and waits continue. */
     public void endSession(final long sessionId) {
         watches.endSession(sessionId);
@@ -397,12 +412,17 @@ public final class LeaseTable {
         return cache.size();
     }
 
+    /** Returns the number of clients that count towards their limit. */
+    public int clientsCounted() {
+        return cache.clientsCounted();
+    }
+
     /** Returns the number of watches. */
     public int watches() {
         return watches.size();
     }
 
-    /** Returns the number of watches in the session that has the most. */
+    /** Returns the number of watches of the client, or below feature level 7 the session, that has the most. */
     public int watchesPerSession() {
         return watches.mostPerSession();
     }
@@ -461,13 +481,18 @@ public final class LeaseTable {
             return refuse(command, error);
         }
         final ClientEntry known = cache.find(command.clientId());
+        final RequestEntry first = known == null ? null : known.find(command.requestId());
+        if (first == null
+                && kind == CachedCommandKind.ACQUIRE
+                && cache.retired().covers(command.clientId(), command.requestId())) {
+            return refuse(command, LeaseVerdict.REQUEST_TOO_OLD);
+        }
         if (known == null) {
             final ClientEntry client = cache.admit(command, logTimeMs);
             return client == null
                     ? refuse(command, LeaseVerdict.TOO_MANY_CLIENTS)
                     : Holders.labelled(client, kind, command.label());
         }
-        final RequestEntry first = known.find(command.requestId());
         if (first == null) {
             return known.hasEvicted(command.requestId())
                     ? refuse(command, LeaseVerdict.REQUEST_TOO_OLD)
@@ -507,7 +532,7 @@ public final class LeaseTable {
     }
 
     private boolean sweepOne(final long logTimeMs) {
-        return leases.expireOneWait(logTimeMs) || leases.expireOneLease(logTimeMs) || cache.evictOneClient(logTimeMs);
+        return leases.expireOneWait(logTimeMs) || leases.expireOneLease(logTimeMs) || cache.evictOneClient(logTimeMs) || cache.forgetOneRetired(logTimeMs);
     }
 
     private ClientEntry refuse(final DecodedCommand command, final LeaseVerdict verdict) {

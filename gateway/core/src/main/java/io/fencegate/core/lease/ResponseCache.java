@@ -23,7 +23,11 @@ import java.util.function.Consumer;
  * several processes share a client ID, the bound covers only the one whose response was evicted last. A late repeat
  * from another runs as a new command, which still cannot shorten or end a newer lease.
  *
- * <p>Entries are pooled, so the cache allocates only when it grows past its previous peak. Not thread-safe.
+ * <p>From feature level 7, a full cache admits a new client by moving the one that has been idle the longest to
+ * {@link RetiredClients}.
+ *
+ * <p>Entries are pooled, so the cache allocates only when it grows past its previous peak, or retires a client. Not
+ * thread-safe.
  */
 final class ResponseCache {
     /** The most responses that one new response evicts. It bounds a command's work after a limit was lowered. */
@@ -41,10 +45,20 @@ final class ResponseCache {
     private final IntrusiveList<RequestEntry> requestsFree = new IntrusiveList<>();
     private final LiveLimits limits;
     private final ClientIndex<ClientEntry> clients = new ClientIndex<>();
+    private final RetiredClients retired = new RetiredClients();
     private int responseCount;
+    private boolean servesSharedSessions;
 
     ResponseCache(final LiveLimits limits) {
         this.limits = limits;
+    }
+
+    void enableSharedSessions() {
+        servesSharedSessions = true;
+    }
+
+    RetiredClients retired() {
+        return retired;
     }
 
     ClientEntry find(final long clientId) {
@@ -53,8 +67,7 @@ final class ResponseCache {
 
     /** Adds a new client, or returns null if the client limit is reached. */
     ClientEntry admit(final DecodedCommand command, final long logTimeMs) {
-        final int clientsMax = limits.current().clients();
-        if (clients.size() >= clientsMax && (!evictOneClient(logTimeMs) || clients.size() >= clientsMax)) {
+        if (isFull() && (!evictOneClient(logTimeMs) || isFull()) && !retireOneClient()) {
             return null;
         }
         final long evictedHighest = command.requestId() - limits.current().answersPerClient();
@@ -91,12 +104,20 @@ final class ResponseCache {
         final ClientEntry client = request.client();
         client.onResponded(request);
         responseCount++;
-        final int limit = limits.current().answersPerClient();
-        final int kept = responseCount > RESPONSES_MAX ? Math.min(RESPONSES_PER_CLIENT_MIN, limit) : limit;
+        final int kept = responsesKept(client);
         for (int i = 0; i < EVICTIONS_PER_RESPONSE && client.responseCount() > kept; i++) {
             requestsFree.push(client.evictOldest());
             responseCount--;
         }
+    }
+
+    /** A client with many leases has many commands in flight: a renewal and a release of each. */
+    private int responsesKept(final ClientEntry client) {
+        final int limit = limits.current().answersPerClient();
+        if (responseCount <= RESPONSES_MAX) {
+            return limit;
+        }
+        return Math.min(limit, RESPONSES_PER_CLIENT_MIN + (servesSharedSessions ? 2 * client.leases() : 0));
     }
 
     /** Caches a response from a snapshot, ignoring the limits. */
@@ -125,12 +146,39 @@ final class ResponseCache {
                 || logTimeMs - oldest.idleSinceMs() < limits.current().answersKeptMs()) {
             return false;
         }
-        idle.remove(oldest);
-        clients.remove(oldest.id());
-        responseCount -= oldest.responseCount();
-        oldest.clear(requestsFree);
-        clientsFree.push(oldest);
+        remove(oldest);
         return true;
+    }
+
+    /** Forgets the oldest retired client, if it has expired. Returns whether it did. */
+    boolean forgetOneRetired(final long logTimeMs) {
+        return retired.forgetOne(logTimeMs - limits.current().answersKeptMs());
+    }
+
+    private boolean retireOneClient() {
+        if (clientsCounted() >= limits.current().clients()) {
+            return false;
+        }
+        retired.add(idle.first());
+        remove(idle.first());
+        return true;
+    }
+
+    private void remove(final ClientEntry idleClient) {
+        idle.remove(idleClient);
+        clients.remove(idleClient.id());
+        responseCount -= idleClient.responseCount();
+        idleClient.clear(requestsFree);
+        clientsFree.push(idleClient);
+    }
+
+    private boolean isFull() {
+        return clients.size() >= limits.current().clients();
+    }
+
+    /** Returns the number of clients that cannot make room for a new one. */
+    int clientsCounted() {
+        return servesSharedSessions && !retired.isFull() ? busy.size() : clients.size();
     }
 
     int size() {
@@ -150,6 +198,7 @@ final class ResponseCache {
     void visit(final LeaseStateVisitor visitor) {
         visit(busy, visitor);
         visit(idle, visitor);
+        retired.visit(visitor);
     }
 
     private void link(final ClientEntry client, final boolean isBusy, final long idleSinceMs) {

@@ -42,5 +42,13 @@ class CrowdedAnswersTest {
         assertTrue(kept < ANSWERS_MAX, () -> "answers=" + kept);
         assertEquals(REQUESTS, table.cache().find(1).responseCount(), "nobody loses what was there");
         assertTrue(table.cache().find(CLIENTS).responseCount() >= 16);
+
+        table.enableSharedSessions();
+        final long holder = CLIENTS + 1;
+        for (int request = 1; request <= 128; request++) {
+            name.putStringWithoutLengthAscii(0, "%06d".formatted(request));
+            table.acquire(new DecodedCommand().from(holder, request).name(name, 0, name.capacity()).arguments(0, 1000, 0), 1);
+        }
+        assertEquals(128, table.cache().find(holder).responseCount(), "a client with many leases keeps more");
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * each for a while, so without a limit one principal could fill its table for everybody.
  */
 final class ClientQuota {
-    /** The share of the sequencer's {@code clients} that may be used up. Other proxies and principals need theirs. */
+    /** The share of the clients that the sequencer can remember. Other proxies and principals need theirs. */
     private static final int SHARE_DIVISOR = 4;
 
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);

@@ -93,7 +93,7 @@ final class LeaseCommands {
                 limits -> {
                     if (limits != null) {
                         session.quota.onLimits(
-                                limits.values().get(LeaseLimit.CLIENTS),
+                                limits.values().get(LeaseLimit.CLIENTS) + LeaseLimits.RETIRED_MARKS_MAX,
                                 limits.values().get(LeaseLimit.ANSWERS_KEPT_MS));
                     }
                 },

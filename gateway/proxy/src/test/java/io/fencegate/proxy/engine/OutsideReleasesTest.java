@@ -9,25 +9,23 @@ import io.fencegate.testkit.EmbeddedFencegate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The limit on releases outside the proxy, against a real sequencer. */
+/** Releases outside the proxy, against a real sequencer. */
 @Tag("full")
 class OutsideReleasesTest {
-    private static final int CLIENTS = 1600;
+    private static final int CLIENTS = 100;
 
     @Test
-    void followsTheSequencersLimitOnClients() {
+    void useUpNoneOfTheSequencersClients() {
         try (EmbeddedFencegate servers = EmbeddedFencegate.start();
                 FencegateClient java = FencegateClient.connect(servers.clientConfig());
                 Backends backends = new Backends()) {
             java.limits().change(java.limits().now().with(LeaseLimit.CLIENTS, CLIENTS));
             final TestConnection proxy = backends.connect(backends.start(servers.clientConfig()));
-            for (int i = 0; i < ClientIds.UNSHARED_MAX + CLIENTS / 4; i++) {
+            for (int i = 0; i < ClientIds.UNSHARED_MAX + CLIENTS; i++) {
                 java.release(Ticket.parse(proxy.lock("busy")));
             }
-            assertEquals(
-                    "OVERLOADED",
-                    proxy.acquire("busy", TestConnection.TTL_MS, 0).verdict());
-            proxy.release(proxy.lock("other")).value();
+            final long token = Ticket.parse(proxy.lock("busy")).token();
+            assertEquals(token, proxy.holder("busy").value().token());
         }
     }
 }

@@ -188,17 +188,18 @@ class RepeatsTest {
     }
 
     @Test
-    void newIdsTakeOnlyAShareOfTheSequencersClients() {
+    void idsThatHaveEndedUseUpNoClients() {
         try (EmbeddedFencegate small = EmbeddedFencegate.start();
                 FencegateClient operator = FencegateClient.connect(small.clientConfig());
                 Backends proxies = new Backends()) {
             operator.limits().change(operator.limits().now().with(LeaseLimit.CLIENTS, 40));
             final TestConnection proxy = proxies.connect(proxies.start(small.clientConfig()));
             proxy.release(tryLock(proxy, request).value().lease().ticket()).value();
-            for (int i = 1; i < 10; i++) {
-                proxy.cancel(name, newRequest()).value();
+            for (int i = 1; i < 100; i++) {
+                proxy.release(tryLock(proxy, newRequest()).value().lease().ticket()).value();
             }
-            assertEquals("OVERLOADED", tryLock(proxy, newRequest()).verdict());
+            assertEquals("REQUEST_TOO_OLD", tryLock(proxy, request).verdict());
+            assertNull(proxy.holder(name).value());
             for (int serial = 1; serial < 300; serial++) {
                 proxy.release(tryLock(proxy, new RequestId(request.id(), serial))
                                 .value()

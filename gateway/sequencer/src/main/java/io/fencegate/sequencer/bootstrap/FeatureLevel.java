@@ -39,11 +39,14 @@ public final class FeatureLevel {
     /** A node honours a grant delay at the bootstrap, which precedes every level's entry in the log. */
     public static final int GRANT_DELAY = 6;
 
+    /** Many clients can share a session, waiters need not repeat, and idle clients make room for new ones. */
+    public static final int SHARED_SESSIONS = 7;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = CHECK_INS;
+    public static final int SUPPORTED = SHARED_SESSIONS;
 
     /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
-    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1, 2, 3, 4, 5};
 
     /** Greater than every tick timer ID. The IDs of a {@link BootstrapTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

@@ -14,6 +14,8 @@ import org.agrona.collections.LongLongConsumer;
  * <p>Its size is bounded by the client limit. While it is full, an unknown client gets a delayed response only by
  * repeating its command. Route objects are pooled.
  *
+ * <p>From feature level 7 only a waiter has a route, which leads to the session that last got {@code Queued} for it.
+ *
  * <p>Runs on the service thread.
  */
 public final class ClientRoutes {
@@ -32,10 +34,27 @@ public final class ClientRoutes {
 
     /** Records the session in which a client sent a command. */
     public void onCommand(final long clientId, final long sessionId) {
+        if (routes.size() < limits.current().clients() || routes.find(clientId) != null) {
+            put(clientId, sessionId);
+        }
+    }
+
+    /** Removes a client's route, if it has one. */
+    public void remove(final long clientId) {
+        final Route route = routes.find(clientId);
+        if (route != null) {
+            routes.remove(clientId);
+            routesBySession.get(route.sessionId).remove(route);
+            routesFree.push(route);
+        }
+    }
+
+    /** Adds or moves a client's route, ignoring the client limit. */
+    public void put(final long clientId, final long sessionId) {
         final Route known = routes.find(clientId);
-        if (known == null && routes.size() < limits.current().clients()) {
+        if (known == null) {
             restore(clientId, sessionId);
-        } else if (known != null && known.sessionId != sessionId) {
+        } else if (known.sessionId != sessionId) {
             routesBySession.get(known.sessionId).remove(known);
             link(known, sessionId);
         }

@@ -3,6 +3,7 @@ package io.fencegate.sequencer.egress;
 import io.aeron.cluster.service.ClientSession;
 import io.fencegate.codecs.wire.DeniedEncoder;
 import io.fencegate.codecs.wire.DescribedEncoder;
+import io.fencegate.codecs.wire.DetachedEncoder;
 import io.fencegate.codecs.wire.FloorKeptEncoder;
 import io.fencegate.codecs.wire.FloorRaisedEncoder;
 import io.fencegate.codecs.wire.GrantedEncoder;
@@ -51,11 +52,20 @@ public final class EgressPublisher {
     private final UnwatchedEncoder unwatched = new UnwatchedEncoder();
     private final FloorRaisedEncoder floorRaised = new FloorRaisedEncoder();
     private final FloorKeptEncoder floorKept = new FloorKeptEncoder();
+    private final DetachedEncoder detached = new DetachedEncoder();
     private final KeysEncoder liveKeys = new KeysEncoder();
     private final LimitsEncoder liveLimits = new LimitsEncoder();
 
     public EgressPublisher(final Sealer sealer) {
         this.sealer = sealer;
+    }
+
+    /** Sends a {@code Detached}. */
+    public boolean onDetached(final ClientSession session, final long clientId, final long requestId) {
+        detached.wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId);
+        return out.send(session, detached.encodedLength());
     }
 
     /** Sends a {@code Granted} with the grant's seal. The buffer holds the resource name. */

@@ -15,6 +15,7 @@ import io.fencegate.codecs.wire.DescribeJournalsDecoder;
 import io.fencegate.codecs.wire.DescribeKeysDecoder;
 import io.fencegate.codecs.wire.DescribeLastEndDecoder;
 import io.fencegate.codecs.wire.DescribeLimitsDecoder;
+import io.fencegate.codecs.wire.DetachDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.ListLeasesDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
@@ -74,6 +75,7 @@ public final class IngressAdapter {
     private final ChangeLimitsDecoder changeLimits = new ChangeLimitsDecoder();
     private final DescribeLimitsDecoder describeLimits = new DescribeLimitsDecoder();
     private final IdentifyDecoder identify = new IdentifyDecoder();
+    private final DetachDecoder detach = new DetachDecoder();
     private final DecodedCommand command = new DecodedCommand();
     private final AccessCommandAdapter access = new AccessCommandAdapter(header);
     private final RegistryCommandAdapter registry;
@@ -131,6 +133,7 @@ public final class IngressAdapter {
             case ChangeJournalsDecoder.TEMPLATE_ID -> onChangeJournals(buffer, offset, end);
             case DescribeJournalsDecoder.TEMPLATE_ID -> onDescribeJournals(buffer, offset, end);
             case CheckInDecoder.TEMPLATE_ID -> onCheckIn(buffer, offset, end);
+            case DetachDecoder.TEMPLATE_ID -> onDetach(buffer, offset, end);
             default -> refuse(buffer, offset + WireLimits.HEADER_LENGTH, end);
         }
     }
@@ -389,6 +392,14 @@ public final class IngressAdapter {
         final int block = offset + WireLimits.HEADER_LENGTH;
         if (checkBlock(buffer, block, CheckInDecoder.BLOCK_LENGTH, end)) {
             registry.onCheckIn(buffer, block, nameLength(buffer, block + header.blockLength(), end), end);
+        }
+    }
+
+    private void onDetach(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (checkFinalBlock(buffer, block, DetachDecoder.BLOCK_LENGTH, end)) {
+            detach.wrap(buffer, block, header.blockLength(), header.version());
+            handler.onDetach(detach.clientId(), detach.requestId());
         }
     }
 

@@ -110,6 +110,11 @@ public interface LeaseCommandHandler {
         onMalformed(clientId, requestId);
     }
 
+    /** Removes a client from the sender's session. By default this is refused. */
+    default void onDetach(final long clientId, final long requestId) {
+        onMalformed(clientId, requestId);
+    }
+
     /** Reports a check-in that is invalid, or that the feature level does not allow yet. */
     default void onMalformedCheckIn(final long clientId, final long requestId) {
         onMalformed(clientId, requestId);

@@ -34,6 +34,7 @@ final class AccessProcessor {
         }
         if (!change.isAllowed() && access.revision() != revisionBefore) {
             watches.onRightsRemoved();
+            responses.onRightsRemoved();
         }
         responses.onSent(egress.onChanged(session, change, access));
     }

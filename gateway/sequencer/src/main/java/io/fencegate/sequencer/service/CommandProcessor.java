@@ -280,6 +280,13 @@ final class CommandProcessor implements LeaseCommandHandler {
         responses.sendRefusal(session, clientId, requestId, LeaseVerdict.MALFORMED);
     }
 
+    /** It affects only what is bound to the sender's session, so the client ID needs no owner. */
+    @Override
+    public void onDetach(final long clientId, final long requestId) {
+        table.detach(clientId, session.id());
+        responses.onDetach(session, clientId, requestId);
+    }
+
     /** Accepted at every feature level and before bootstrap. It must not change state that an older member also has. */
     @Override
     public void onIdentify(final long clientId, final long requestId, final Label label) {

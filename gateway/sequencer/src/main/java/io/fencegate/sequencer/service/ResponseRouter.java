@@ -1,10 +1,10 @@
 package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
-import io.aeron.cluster.service.Cluster;
 import io.fencegate.core.grant.LastEnd;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.lease.Holders;
 import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.command.LiveLimits;
@@ -12,13 +12,14 @@ import io.fencegate.sequencer.bootstrap.SealKeyState;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
+import io.fencegate.sequencer.egress.EgressSessions;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
  * Sends each response of the lease table to its client. The sender of the current command is reached through that
- * command's session, and any other client through its latest one. Counts refusals and failed sends.
+ * command's session, and any other client through its route. Counts refusals and failed sends.
  *
  * <p>Runs on the service thread.
  */
@@ -27,30 +28,59 @@ final class ResponseRouter implements LeaseResponseSink {
     private final EgressPublisher egress;
     private final IdentityRouter identities;
     private final SequencerCounters counters;
-    private Cluster cluster;
+    private final EgressSessions sessions;
     private Consumer<String> notices = notice -> {};
     private WaiterListener waiters = WaiterListener.NONE;
     private ClientSession commandSession;
     private long commandClientId;
 
+    /** Null below feature level 7, where every client has a route. */
+    private Holders routedWaiters;
+
     ResponseRouter(
             final ClientRoutes routes,
+            final EgressSessions sessions,
             final EgressPublisher egress,
             final IdentityRouter identities,
             final SequencerCounters counters) {
         this.routes = routes;
+        this.sessions = sessions;
         this.egress = egress;
         this.identities = identities;
         this.counters = counters;
     }
 
-    void onStart(final Cluster startedCluster) {
-        cluster = startedCluster;
+    /** From now on only waiters have routes, so that none is left behind in a session that outlives its clients. */
+    void routeOnlyWaiters(final Holders clients) {
+        routedWaiters = clients;
+        routes.forEach((clientId, sessionId) -> removeUnusedRoute(clientId));
+    }
+
+    /** Removes a client's route, unless it has moved to another session, and responds. */
+    void onDetach(final ClientSession session, final long clientId, final long requestId) {
+        if (routes.sessionOf(clientId) == session.id()) {
+            routes.remove(clientId);
+        }
+        sessions.track(session, requestId != 0);
+        onSent(egress.onDetached(sessions.of(session), clientId, requestId));
+    }
+
+    /** Makes each waiter repeat its acquire, which is then authorized again. */
+    void onRightsRemoved() {
+        sessions.requestAllRepeats();
     }
 
     /** Records the sender of the current command. Its responses use this session until {@link #onCommandEnd}. */
     void onCommandStart(final ClientSession session, final long clientId) {
-        routes.onCommand(clientId, session.id());
+        if (routedWaiters == null) {
+            routes.onCommand(clientId, session.id());
+        } else {
+            final long routed = routes.sessionOf(clientId);
+            if (routed != ClientRoutes.NO_SESSION && routed != session.id()) {
+                // This command may move the route, or get the response that ends a wait.
+                sessions.requestRepeats(routed, clientId);
+            }
+        }
         commandSession = session;
         commandClientId = clientId;
     }
@@ -104,6 +134,7 @@ final class ResponseRouter implements LeaseResponseSink {
         final ClientSession session = sessionOf(clientId);
         counters.onSent(
                 egress.onGranted(session, clientId, requestId, token, ttlMs, remainingMs, name, offset, length));
+        removeUnusedRoute(clientId);
         if (session != null && session != commandSession) {
             waiters.onGrantedFromQueue(session);
         }
@@ -112,6 +143,9 @@ final class ResponseRouter implements LeaseResponseSink {
     @Override
     public void onQueued(final long clientId, final long requestId, final int queuePosition) {
         final ClientSession session = sessionOf(clientId);
+        if (routedWaiters != null) {
+            routes.put(clientId, session.id());
+        }
         counters.onSent(egress.onQueued(session, clientId, requestId, queuePosition));
     }
 
@@ -209,12 +243,19 @@ final class ResponseRouter implements LeaseResponseSink {
         final ClientSession session = sessionOf(clientId);
         counters.onSent(identities.sendIdentity(session, currentHolder, currentToken)
                 && egress.onRefused(session, clientId, requestId, verdict, currentToken, currentHolder, end));
+        removeUnusedRoute(clientId);
+    }
+
+    private void removeUnusedRoute(final long clientId) {
+        if (routedWaiters != null && !routedWaiters.isWaiting(clientId)) {
+            routes.remove(clientId);
+        }
     }
 
     private ClientSession sessionOf(final long clientId) {
         return commandSession != null && clientId == commandClientId
                 ? commandSession
-                : cluster.getClientSession(routes.sessionOf(clientId));
+                : sessions.find(routes.sessionOf(clientId));
     }
 
     void waiters(final WaiterListener listener) {

@@ -28,6 +28,7 @@ import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
+import io.fencegate.sequencer.egress.EgressSessions;
 import io.fencegate.sequencer.egress.EventPublisher;
 import io.fencegate.sequencer.ingress.IngressAdapter;
 import io.fencegate.sequencer.snapshot.RecordSink;
@@ -56,6 +57,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final FeatureLevel features;
     private final TickTimer timer;
     private final ClientRoutes routes;
+    private final EgressSessions sessions = new EgressSessions();
     private final ResponseRouter responses;
     private final WatchRouter watches;
     private final CounterMirror mirror;
@@ -98,8 +100,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
         final IdentityRouter identities = new IdentityRouter(labels, this::holders);
-        responses = new ResponseRouter(routes, egress, identities, counters);
-        watches = new WatchRouter(new EventPublisher(), identities, counters);
+        responses = new ResponseRouter(routes, sessions, egress, identities, counters);
+        watches = new WatchRouter(sessions, new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
         final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
         journals = new RegistryProcessor(features, tokens, responses, keys.sealer(), clock);
@@ -117,8 +119,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
-        responses.onStart(startedCluster);
-        watches.onStart(startedCluster);
+        sessions.onStart(startedCluster);
         mirror.start(startedCluster);
         if (snapshotImage != null) {
             SnapshotChannel.load(snapshotImage, cluster.idleStrategy(), restorer());
@@ -143,6 +144,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         tokens.onTerm(leadershipTermId);
         table.onClock(timestamp, clock.advance(leadershipTermId, timestamp));
         watches.onNewTerm();
+        sessions.onNewTerm();
         journals.onNewTerm(table.revision() > 0);
         keys.onNewTerm(cluster, timestamp);
         bootstrap.onNewTerm(cluster, timestamp);
@@ -165,8 +167,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             // FeatureLevel logs this message only to stop older releases.
             return;
         }
-        processor.setContext(session, principals.of(session), logTimeMs, cluster.logPosition());
+        processor.setContext(sessions.of(session), principals.of(session), logTimeMs, cluster.logPosition());
         ingress.onMessage(buffer, offset, length);
+        sessions.flush();
         keepTicking(timestamp);
     }
 
@@ -183,12 +186,14 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             features.onFired(cluster, correlationId);
             if (features.level() > levelBefore) {
                 journals.onLevelRaised(levelBefore, table.revision() > 0);
+                applyLevel();
             }
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
                 timer.scheduleSoon(cluster, timestamp);
             }
             watches.onTick(table);
+            sessions.flush();
             keepTicking(timestamp);
         }
     }
@@ -204,6 +209,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
         advance(timestamp);
         routes.onSessionClosed(session.id());
+        sessions.onSessionClosed(session.id());
         principals.onClose(session);
         labels.remove(session.id());
         table.endSession(session.id());
@@ -243,6 +249,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         keys.restore(restoredKeys);
         features.raise(restoredFeatureLevel);
         journals.applyLevel();
+        applyLevel();
     }
 
     @Override
@@ -294,7 +301,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public int doBackgroundWork(final long nowNs) {
-        counters.onTable(table.leases(), table.waiters(), table.clients(), table.watches(), table.revision());
+        counters.onTable(table.leases(), table.waiters(), table.clientsCounted(), table.watches(), table.revision());
         counters.onUsage(
                 table.waitersPerResource(),
                 table.watchesPerSession(),
@@ -358,6 +365,13 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         counters.onApplied(cluster.logPosition());
         table.onClock(timestamp, clock.advance(tokens.leadershipTermId(), timestamp));
         return clock.logTimeMs();
+    }
+
+    private void applyLevel() {
+        if (features.level() >= FeatureLevel.SHARED_SESSIONS) {
+            table.enableSharedSessions();
+            responses.routeOnlyWaiters(holders());
+        }
     }
 
     private boolean isConnected(final long clientId) {

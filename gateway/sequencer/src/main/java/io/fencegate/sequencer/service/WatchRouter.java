@@ -1,13 +1,15 @@
 package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
-import io.aeron.cluster.service.Cluster;
 import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.watch.Watch;
 import io.fencegate.core.lease.watch.WatchEvent;
 import io.fencegate.core.lease.watch.WatchEventSink;
 import io.fencegate.sequencer.counters.SequencerCounters;
+import io.fencegate.sequencer.egress.EgressSessions;
 import io.fencegate.sequencer.egress.EventPublisher;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -36,16 +38,14 @@ final class WatchRouter implements WatchEventSink {
     private final SequencerCounters counters;
     private final Long2ObjectHashMap<Delivery> deliveries = new Long2ObjectHashMap<>();
     private final Consumer<Watch> gapReporter = this::reportGap;
-    private Cluster cluster;
+    private final Set<Displaced> displaced = new LinkedHashSet<>();
+    private final EgressSessions sessions;
 
-    WatchRouter(final EventPublisher egress, final IdentityRouter identities, final SequencerCounters counters) {
+    WatchRouter(final EgressSessions sessions, final EventPublisher egress, final IdentityRouter identities, final SequencerCounters counters) {
+        this.sessions = sessions;
         this.egress = egress;
         this.identities = identities;
         this.counters = counters;
-    }
-
-    void onStart(final Cluster startedCluster) {
-        cluster = startedCluster;
     }
 
     /** Marks every watch as having a gap, because the leader may have changed. */
@@ -61,6 +61,9 @@ final class WatchRouter implements WatchEventSink {
     /** Retries the pending {@code WatchDropped} messages. */
     void onTick(final LeaseTable table) {
         table.forEachWatch(gapReporter);
+        if (!displaced.isEmpty()) {
+            displaced.removeIf(this::tryReport);
+        }
     }
 
     @Override
@@ -86,12 +89,25 @@ final class WatchRouter implements WatchEventSink {
     }
 
     @Override
+    public void onWatchDisplaced(final Watch watch) {
+        final Displaced notice = new Displaced(watch, watch.sessionId());
+        if (!tryReport(notice)) {
+            displaced.add(notice);
+        }
+    }
+
+    @Override
     public void onWatchEnded(final Watch watch) {
         deliveries.remove(watch.number());
     }
 
+    private boolean tryReport(final Displaced notice) {
+        final ClientSession session = sessions.find(notice.sessionId());
+        return session == null || egress.onWatchDropped(session, notice.watch(), 0);
+    }
+
     private boolean send(final ClientSession session, final Watch watch, final WatchEvent event) {
-        return identities.sendIdentity(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
+        return sessions.hasRoomForEvent(watch.sessionId()) && identities.sendIdentity(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
     }
 
     private void reportGap(final Watch watch) {
@@ -105,7 +121,7 @@ final class WatchRouter implements WatchEventSink {
     }
 
     private ClientSession sessionOf(final Watch watch) {
-        return cluster.getClientSession(watch.sessionId());
+        return sessions.find(watch.sessionId());
     }
 
     private Delivery deliveryOf(final Watch watch) {
@@ -116,6 +132,9 @@ final class WatchRouter implements WatchEventSink {
         }
         return delivery;
     }
+
+    /** A watch, and the session that it has left. */
+    private record Displaced(Watch watch, long sessionId) {}
 
     /** A watch's delivery state and the last revision sent. A watch that this node has no record of has a gap. */
     private static final class Delivery {

@@ -23,6 +23,7 @@ import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotProgressDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryDecoder;
+import io.fencegate.codecs.snapshot.SnapshotRetiredDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteDecoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelDecoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensDecoder;
@@ -140,6 +141,7 @@ public final class SnapshotAdapter {
             case SnapshotClientDecoder.TEMPLATE_ID -> onClient(buffer, block, end);
             case SnapshotEndedDecoder.TEMPLATE_ID -> onEnded(buffer, block, end);
             case SnapshotAnswerDecoder.TEMPLATE_ID -> onResponse(buffer, block, end);
+            case SnapshotRetiredDecoder.TEMPLATE_ID -> onRetired(buffer, block, end);
             case SnapshotLeaseDecoder.TEMPLATE_ID -> onLease(buffer, block, end);
             case SnapshotGrantDelayDecoder.TEMPLATE_ID -> onGrantDelay(buffer, block, end);
             case SnapshotWaitDecoder.TEMPLATE_ID -> onWait(buffer, block, end);
@@ -276,6 +278,13 @@ public final class SnapshotAdapter {
                 response.answerTtlMs(),
                 response.deadlineMs(),
                 LeaseEnd.ofCode(response.end()));
+    }
+
+    private void onRetired(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotRetiredDecoder.BLOCK_LENGTH, block, end);
+        final SnapshotRetiredDecoder retired =
+                new SnapshotRetiredDecoder().wrap(buffer, block, header.blockLength(), header.version());
+        state.onRetired(retired.clientId(), retired.requestId(), retired.idleSinceMs());
     }
 
     private void onLease(final DirectBuffer buffer, final int block, final int end) {

@@ -22,6 +22,7 @@ import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotProgressEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRegistryEncoder;
+import io.fencegate.codecs.snapshot.SnapshotRetiredEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
 import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
@@ -247,6 +248,16 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .deadlineMs(deadlineMs)
                 .putResource(name, offset, length);
         put(SnapshotLeaseEncoder.TEMPLATE_ID, lease.encodedLength());
+    }
+
+    @Override
+    public void onRetired(final long clientId, final long requestId, final long idleSinceMs) {
+        final SnapshotRetiredEncoder retired = new SnapshotRetiredEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .clientId(clientId)
+                .requestId(requestId)
+                .idleSinceMs(idleSinceMs);
+        put(SnapshotRetiredEncoder.TEMPLATE_ID, retired.encodedLength());
     }
 
     @Override

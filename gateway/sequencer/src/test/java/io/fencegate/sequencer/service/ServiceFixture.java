@@ -8,6 +8,7 @@ import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.codecs.wire.AccessDecoder;
 import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.codecs.wire.DescribedDecoder;
+import io.fencegate.codecs.wire.DetachedDecoder;
 import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
@@ -23,6 +24,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.QueuedDecoder;
 import io.fencegate.codecs.wire.ReleasedDecoder;
 import io.fencegate.codecs.wire.RenewedDecoder;
+import io.fencegate.codecs.wire.RepeatWaitsDecoder;
 import io.fencegate.codecs.wire.RevokedDecoder;
 import io.fencegate.codecs.wire.StandingDecoder;
 import io.fencegate.codecs.wire.UnwatchedDecoder;
@@ -446,6 +448,8 @@ final class ServiceFixture {
                 final HolderIdentityDecoder d = new HolderIdentityDecoder().wrapAndApplyHeader(in, offset, h);
                 yield "Identity holder=" + d.clientId() + " label=" + d.label() + " principal=" + d.principal();
             }
+            case DetachedDecoder.TEMPLATE_ID -> "Detached";
+            case RepeatWaitsDecoder.TEMPLATE_ID -> "RepeatWaits client=" + new RepeatWaitsDecoder().wrapAndApplyHeader(in, offset, h).clientId();
             default -> "template " + h.templateId();
         };
     }

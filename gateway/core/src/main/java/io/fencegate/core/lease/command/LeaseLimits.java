@@ -14,7 +14,8 @@ import java.util.function.ToLongFunction;
  * @param waiters the most waiters in total, 1 to 10,000,000
  * @param clients the most clients in the response cache, 1 to 10,000,000
  * @param watches the most watches, 1 to 10,000; each event is matched against all of them
- * @param watchesPerSession the most watches in one cluster session, 1 to {@code watches}
+ * @param watchesPerSession the most watches of one client, or below feature level 7 of one session, 1 to
+ *     {@code watches}
  * @param answersPerClient the responses cached for each client, not counting waits, 1 to 10,000,000; a client should
  *     have no more requests in flight
  * @param answersKeptMs how long a client without a lease or wait is kept after its last command, in milliseconds of log
@@ -44,9 +45,16 @@ public record LeaseLimits(
     /** For how many of each client's latest leases the table remembers how they ended. */
     public static final int ENDS_PER_CLIENT = 16;
 
-    /** The default limits. */
+    /** How many runs of request IDs the table remembers of the idle clients that have made room for new ones. */
+    public static final int RETIRED_MARKS_MAX = 1 << 18;
+
+    /** The limits with which a cluster is bootstrapped by default. They are part of its digest, and so never change. */
     public static final LeaseLimits DEFAULT =
             new LeaseLimits(100_000, 1_000, 100_000, 20_000, 1_000, 128, 256, 10 * 60 * 1000L);
+
+    /** What replaces {@link #DEFAULT} at feature level 7, unless an operator has changed a limit. */
+    static final LeaseLimits DEFAULT_RAISED =
+            new LeaseLimits(100_000, 10_000, 100_000, 20_000, 10_000, 128, 256, 10 * 60 * 1000L);
 
     /**
      * Checks every limit.

@@ -23,6 +23,13 @@ public final class LiveLimits {
         return current;
     }
 
+    /** Replaces the default limits with those of feature level 7. It keeps any others, and is not counted as a change. */
+    public void raiseDefaults() {
+        if (revision == 0 && current.equals(LeaseLimits.DEFAULT)) {
+            current = LeaseLimits.DEFAULT_RAISED;
+        }
+    }
+
     /** Returns the number of changes; 0 for the initial limits. */
     public long revision() {
         return revision;

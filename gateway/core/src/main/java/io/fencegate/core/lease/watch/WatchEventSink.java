@@ -17,6 +17,9 @@ public interface WatchEventSink {
     /** An event matches a watch. The event is valid only during the call. */
     void onEvent(Watch watch, WatchEvent event);
 
+    /** A watch is about to move to another session, perhaps by a late copy of its request. It may still be in use. */
+    default void onWatchDisplaced(final Watch watch) {}
+
     /** A watch has ended. */
     void onWatchEnded(Watch watch);
 }

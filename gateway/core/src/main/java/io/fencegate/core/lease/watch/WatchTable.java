@@ -8,6 +8,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.IntrusiveList;
 import io.fencegate.core.lease.order.NameOrder;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongCounterMap;
 
@@ -22,7 +23,8 @@ public final class WatchTable {
     private final WatchEventSink events;
     private final IntrusiveList<Watch> watches = new IntrusiveList<>();
     private final WatchEvent event = new WatchEvent();
-    private final Long2LongCounterMap countsBySession = new Long2LongCounterMap(0);
+    private final Long2LongCounterMap countsByOwner = new Long2LongCounterMap(0);
+    private boolean servesSharedSessions;
     private int mostPerSession;
     private long numberLast;
     private long revision;
@@ -33,9 +35,17 @@ public final class WatchTable {
         this.events = events;
     }
 
+    /** From now on, the limit of a session applies to each client instead, and a watch may move to an older session. */
+    public void enableSharedSessions() {
+        servesSharedSessions = true;
+        countsByOwner.clear();
+        mostPerSession = 0;
+        forEach(watch -> count(watch, 1));
+    }
+
     /**
-     * Starts a watch. A repeated request moves the existing watch to the request's session, unless that session is
-     * older.
+     * Starts a watch. A repeated request moves the existing watch to the request's session. Until sessions are shared,
+     * that must not be an older one.
      *
      * @param command its name is the prefix to watch
      * @param sessionId the command's session; session IDs increase
@@ -50,17 +60,15 @@ public final class WatchTable {
         if (known != null && !NameOrder.isSame(known.prefix(), command)) {
             return LeaseVerdict.REQUEST_MISMATCH;
         }
-        if (known != null && sessionId < known.sessionId()) {
+        if (known != null && sessionId < known.sessionId() && !servesSharedSessions) {
             return LeaseVerdict.REQUEST_TOO_OLD;
         }
-        if (!hasRoom(known, sessionId)) {
+        if (!hasRoom(known, ownerOf(command.clientId(), sessionId))) {
             return LeaseVerdict.TOO_MANY_WATCHES;
         }
         final Watch watch = known == null ? add(++numberLast, command, sessionId) : known;
         if (watch.sessionId() != sessionId) {
-            count(watch.sessionId(), -1);
-            watch.sessionId(sessionId);
-            count(sessionId, 1);
+            move(watch, sessionId);
         }
         events.onWatching(watch, revision);
         return null;
@@ -80,10 +88,21 @@ public final class WatchTable {
 
     /** Ends all watches of a closed session. */
     public void endSession(final long sessionId) {
+        endIf(watch -> watch.sessionId() == sessionId);
+    }
+
+    /** Ends the watches that one client has in a session. */
+    public void detach(final long clientId, final long sessionId) {
+        if (countsByOwner.containsKey(ownerOf(clientId, sessionId))) {
+            endIf(watch -> watch.clientId() == clientId && watch.sessionId() == sessionId);
+        }
+    }
+
+    private void endIf(final Predicate<Watch> condition) {
         Watch watch = watches.first();
         while (watch != null) {
             final Watch next = watch.next();
-            if (watch.sessionId() == sessionId) {
+            if (condition.test(watch)) {
                 end(watch);
             }
             watch = next;
@@ -131,7 +150,7 @@ public final class WatchTable {
         return watches.size();
     }
 
-    /** Returns the number of watches in the session that has the most. */
+    /** Returns the number of watches of the client or session that has the most. */
     public int mostPerSession() {
         return mostPerSession;
     }
@@ -175,32 +194,47 @@ public final class WatchTable {
         if (find(command.clientId(), command.requestId()) != null) {
             throw new IllegalStateException("duplicate watch: " + command.requestId());
         }
-        final long[] before = new long[1];
-        forEach(watch -> before[0] = watch.number());
-        if (number <= before[0] || number > numberLast) {
+        final long before = watches.size() == 0 ? 0 : watches.last().number();
+        if (number <= before || number > numberLast) {
             throw new IllegalStateException(
-                    "watch out of order: number=" + number + " before=" + before[0] + " last=" + numberLast);
+                    "watch out of order: number=" + number + " before=" + before + " last=" + numberLast);
         }
         add(number, command, sessionId);
     }
 
-    /** Returns whether the limits allow a watch in a session: a new one if {@code known} is null, or one that moves. */
-    private boolean hasRoom(final Watch known, final long sessionId) {
-        if (known != null && known.sessionId() == sessionId) {
+    private void move(final Watch watch, final long sessionId) {
+        if (servesSharedSessions) {
+            events.onWatchDisplaced(watch);
+            watch.sessionId(sessionId);
+        } else {
+            count(watch, -1);
+            watch.sessionId(sessionId);
+            count(watch, 1);
+        }
+    }
+
+    /** Returns the ID of whatever {@code watchesPerSession} limits. */
+    private long ownerOf(final long clientId, final long sessionId) {
+        return servesSharedSessions ? clientId : sessionId;
+    }
+
+    /** Returns whether the limits allow an owner a watch: a new one if {@code known} is null, or one that moves. */
+    private boolean hasRoom(final Watch known, final long owner) {
+        if (known != null && ownerOf(known.clientId(), known.sessionId()) == owner) {
             return true;
         }
         if (known == null && watches.size() >= limits.current().watches()) {
             return false;
         }
-        return countsBySession.get(sessionId) < limits.current().watchesPerSession();
+        return countsByOwner.get(owner) < limits.current().watchesPerSession();
     }
 
-    private void count(final long sessionId, final int change) {
-        final int before = (int) countsBySession.getAndAdd(sessionId, change);
+    private void count(final Watch watch, final int change) {
+        final int before = (int) countsByOwner.getAndAdd(ownerOf(watch.clientId(), watch.sessionId()), change);
         if (change > 0) {
             mostPerSession = Math.max(mostPerSession, before + change);
         } else if (before == mostPerSession) {
-            mostPerSession = (int) countsBySession.maxValue();
+            mostPerSession = (int) countsByOwner.maxValue();
         }
     }
 
@@ -213,13 +247,13 @@ public final class WatchTable {
                 sessionId,
                 NameOrder.copy(command));
         watches.append(watch);
-        count(sessionId, 1);
+        count(watch, 1);
         return watch;
     }
 
     private void end(final Watch watch) {
         watches.remove(watch);
-        count(watch.sessionId(), -1);
+        count(watch, -1);
         events.onWatchEnded(watch);
     }
 }

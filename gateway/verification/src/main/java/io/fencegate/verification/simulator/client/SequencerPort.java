@@ -4,6 +4,7 @@ import io.aeron.Publication;
 import io.fencegate.client.sequencer.CommandOutlet;
 import io.fencegate.client.sequencer.CommandPublisher;
 import io.fencegate.client.sequencer.EgressAdapter;
+import io.fencegate.client.sequencer.EgressHandler;
 import io.fencegate.client.sequencer.IdentifyPublisher;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
@@ -36,8 +37,7 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
     private final Actor client;
     private final List<? extends Actor> nodes;
     private final Network network;
-    private final LeaseSession session;
-    private final EgressAdapter adapter;
+    private final EgressHandler adapter;
     private final CommandPublisher publisher = new CommandPublisher();
     private final RetryTimer connectTimer;
     private final Backoff backoff;
@@ -68,11 +68,15 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
             final LeaseSession session,
             final CallTimes times,
             final Jitter jitter) {
+        this(client, nodes, network, new EgressAdapter(session), times, jitter);
+    }
+
+    /** Like the other constructor, for a proxy, which does not decode the responses. */
+    public SequencerPort(final Actor client, final List<? extends Actor> nodes, final Network network, final EgressHandler adapter, final CallTimes times, final Jitter jitter) {
         this.client = client;
         this.nodes = nodes;
         this.network = network;
-        this.session = session;
-        this.adapter = new EgressAdapter(session);
+        this.adapter = adapter;
         this.connectTimer = times.newRetryTimer();
         this.backoff = times.newBackoff(jitter);
     }
@@ -169,7 +173,7 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
 
     private void newEpoch() {
         epoch++;
-        session.onNewEpoch();
+        adapter.onNewEpoch();
     }
 
     @Override
