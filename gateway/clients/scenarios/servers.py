@@ -63,7 +63,8 @@ class Servers:
 
     def url(self, *ports: int, scheme: str = "tcp") -> str:
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or [self.port])
-        return f"fencegate+{scheme}://{hosts}?credentials={self.directory / 'login'}"
+        order = "&order=listed" if len(ports) > 1 else ""
+        return f"fencegate+{scheme}://{hosts}?credentials={self.directory / 'login'}{order}"
 
     def waiters(self, name: str) -> int:
         reply = self.raw.execute_command("FG.HOLDER", name)

@@ -21,7 +21,7 @@ const SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?para
 const URL = /^fencegate\+(tcp|tls):\/\/(?:([^:@]*):([^?]*)@)?([^/?@]+)\/?(?:\?(.*))?$/;
 const HOST = /^(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?$/;
 const TLS_PARAMETERS = ["ca", "cert", "key"];
-const PARAMETERS = ["ttl", "timeout", "credentials", ...TLS_PARAMETERS];
+const PARAMETERS = ["ttl", "timeout", "credentials", "order", ...TLS_PARAMETERS];
 const UNITS_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** No error quotes the URL, because it may hold a secret. */
@@ -48,12 +48,23 @@ export function parse(url = process.env.FENCEGATE_URL || "fencegate+tcp://127.0.
   }
   const login = name === undefined ? undefined : new Login(decodeURIComponent(name), decodeURIComponent(secret));
   return {
-    hosts: hosts.split(",").map(hostOf),
+    hosts: ordered(hosts.split(",").map(hostOf), parameters.get("order") ?? "random"),
     login: credentials === undefined ? login : Login.read(credentials),
     tls: scheme === "tls" ? Object.fromEntries(files.map(([key, file]) => [key, readFileSync(file)])) : undefined,
     ttlMs: millisecondsOf("ttl", parameters.get("ttl") ?? "30s", 50),
     timeoutMs: millisecondsOf("timeout", parameters.get("timeout") ?? "10s", 100),
   };
+}
+
+function ordered(hosts: Host[], order: string): Host[] {
+  if (order === "listed") {
+    return hosts;
+  }
+  if (order !== "random") {
+    throw new TypeError("The URL parameter order must be random or listed");
+  }
+  const ranked = hosts.map((host) => ({ host, rank: Math.random() }));
+  return ranked.sort((one, other) => one.rank - other.rank).map(({ host }) => host);
 }
 
 function hostOf(text: string): Host {

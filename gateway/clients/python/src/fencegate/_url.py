@@ -1,6 +1,7 @@
 """The connection string. No error quotes it, because it may hold a secret."""
 
 import os
+import random
 import re
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,7 +13,7 @@ _SYNTAX = "fencegate+tls://[name:secret@]host[:port][,host[:port]...][?parameter
 _URL = re.compile(r"fencegate\+(tcp|tls)://(?:([^:@]*):([^?]*)@)?([^/?@]+)/?(?:\?(.*))?")
 _HOST = re.compile(r"(?:\[([\w:.%]+)\]|([\w.-]+))(?::(\d{1,5}))?")
 _TLS_PARAMETERS = ("ca", "cert", "key")
-_PARAMETERS = ("ttl", "timeout", "credentials", *_TLS_PARAMETERS)
+_PARAMETERS = ("ttl", "timeout", "credentials", "order", *_TLS_PARAMETERS)
 _UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
 
 
@@ -45,12 +46,19 @@ def parse(url: str | None) -> Settings:
         raise ValueError("The URL has both name:secret@ and credentials")
     login = None if name is None else Login(unquote(name), unquote(secret))
     return Settings(
-        hosts=[_host(host) for host in hosts.split(",")],
+        hosts=_ordered([_host(host) for host in hosts.split(",")], parameters.get("order", "random")),
         login=Login.read(parameters["credentials"]) if "credentials" in parameters else login,
         tls_files=files if scheme == "tls" else None,
         ttl=_seconds("ttl", parameters.get("ttl", "30s"), 0.05),
         timeout=_seconds("timeout", parameters.get("timeout", "10s"), 0.1),
     )
+
+
+def _ordered(hosts: list[tuple[str, int]], order: str) -> list[tuple[str, int]]:
+    if order not in ("random", "listed"):
+        raise ValueError("The URL parameter order must be random or listed")
+    # The application may have given the shared generator the same seed in all its processes.
+    return hosts if order == "listed" else random.SystemRandom().sample(hosts, len(hosts))
 
 
 def _host(text: str) -> tuple[str, int]:
