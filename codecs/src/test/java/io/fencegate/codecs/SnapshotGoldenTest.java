@@ -258,7 +258,14 @@ class SnapshotGoldenTest {
     }
 
     private void encodeFeatures() {
-put("SnapshotRetired", new SnapshotRetiredEncoder().wrapAndApplyHeader(buffer, 0, header).clientId(1).requestId(2).idleSinceMs(3).encodedLength());
+        put(
+                "SnapshotRetired",
+                new SnapshotRetiredEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .clientId(1)
+                        .requestId(2)
+                        .idleSinceMs(3)
+                        .encodedLength());
         put(
                 "SnapshotGrantDelay",
                 new SnapshotGrantDelayEncoder()

@@ -1,6 +1,5 @@
 package io.fencegate.client.sequencer;
 
-
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireDecoder;

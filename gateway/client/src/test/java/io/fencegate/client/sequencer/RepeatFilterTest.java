@@ -1,6 +1,5 @@
 package io.fencegate.client.sequencer;
 
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,7 +60,13 @@ final class RepeatFilterTest implements CommandOutlet, EgressHandler {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {GrantedEncoder.TEMPLATE_ID, LeaseRefusedEncoder.TEMPLATE_ID, RepeatWaitsEncoder.TEMPLATE_ID, DetachedEncoder.TEMPLATE_ID})
+    @ValueSource(
+            ints = {
+                GrantedEncoder.TEMPLATE_ID,
+                LeaseRefusedEncoder.TEMPLATE_ID,
+                RepeatWaitsEncoder.TEMPLATE_ID,
+                DetachedEncoder.TEMPLATE_ID
+            })
     void sendsTheRepeatOfAWaitThatMayHaveEnded(final int templateId) {
         respond(templateId);
         acquire(TTL_MS);
@@ -124,7 +129,10 @@ final class RepeatFilterTest implements CommandOutlet, EgressHandler {
     private void respond(final int templateId) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        new QueuedEncoder().wrapAndApplyHeader(buffer, 0, header).requestId(REQUEST).clientId(CLIENT);
+        new QueuedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .requestId(REQUEST)
+                .clientId(CLIENT);
         header.templateId(templateId);
         filter.onMessage(buffer, 0, buffer.capacity());
         filter.poll();

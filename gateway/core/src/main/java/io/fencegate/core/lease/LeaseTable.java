@@ -532,7 +532,10 @@ public final class LeaseTable {
     }
 
     private boolean sweepOne(final long logTimeMs) {
-        return leases.expireOneWait(logTimeMs) || leases.expireOneLease(logTimeMs) || cache.evictOneClient(logTimeMs) || cache.forgetOneRetired(logTimeMs);
+        return leases.expireOneWait(logTimeMs)
+                || leases.expireOneLease(logTimeMs)
+                || cache.evictOneClient(logTimeMs)
+                || cache.forgetOneRetired(logTimeMs);
     }
 
     private ClientEntry refuse(final DecodedCommand command, final LeaseVerdict verdict) {

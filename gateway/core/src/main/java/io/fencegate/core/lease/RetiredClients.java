@@ -1,6 +1,5 @@
 package io.fencegate.core.lease;
 
-
 import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.order.IntrusiveList;

@@ -47,7 +47,12 @@ class CrowdedAnswersTest {
         final long holder = CLIENTS + 1;
         for (int request = 1; request <= 128; request++) {
             name.putStringWithoutLengthAscii(0, "%06d".formatted(request));
-            table.acquire(new DecodedCommand().from(holder, request).name(name, 0, name.capacity()).arguments(0, 1000, 0), 1);
+            table.acquire(
+                    new DecodedCommand()
+                            .from(holder, request)
+                            .name(name, 0, name.capacity())
+                            .arguments(0, 1000, 0),
+                    1);
         }
         assertEquals(128, table.cache().find(holder).responseCount(), "a client with many leases keeps more");
     }

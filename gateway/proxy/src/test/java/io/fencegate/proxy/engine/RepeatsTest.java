@@ -196,7 +196,8 @@ class RepeatsTest {
             final TestConnection proxy = proxies.connect(proxies.start(small.clientConfig()));
             proxy.release(tryLock(proxy, request).value().lease().ticket()).value();
             for (int i = 1; i < 100; i++) {
-                proxy.release(tryLock(proxy, newRequest()).value().lease().ticket()).value();
+                proxy.release(tryLock(proxy, newRequest()).value().lease().ticket())
+                        .value();
             }
             assertEquals("REQUEST_TOO_OLD", tryLock(proxy, request).verdict());
             assertNull(proxy.holder(name).value());

@@ -1,6 +1,5 @@
 package io.fencegate.sequencer.egress;
 
-
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.codecs.wire.RepeatWaitsEncoder;
@@ -116,7 +115,10 @@ public final class EgressSessions {
     }
 
     private boolean sendRepeatWaits(final TrackedSession session, final long clientId) {
-        repeatWaits.wrapAndApplyHeader(out.buffer(), 0, out.header()).requestId(0).clientId(clientId);
+        repeatWaits
+                .wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(0)
+                .clientId(clientId);
         return out.send(session, repeatWaits.encodedLength());
     }
 }

@@ -1,6 +1,5 @@
 package io.fencegate.sequencer.egress;
 
-
 import io.aeron.DirectBufferVector;
 import io.aeron.Publication;
 import io.aeron.cluster.service.ClientSession;

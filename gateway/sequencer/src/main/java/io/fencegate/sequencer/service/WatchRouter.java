@@ -41,7 +41,11 @@ final class WatchRouter implements WatchEventSink {
     private final Set<Displaced> displaced = new LinkedHashSet<>();
     private final EgressSessions sessions;
 
-    WatchRouter(final EgressSessions sessions, final EventPublisher egress, final IdentityRouter identities, final SequencerCounters counters) {
+    WatchRouter(
+            final EgressSessions sessions,
+            final EventPublisher egress,
+            final IdentityRouter identities,
+            final SequencerCounters counters) {
         this.sessions = sessions;
         this.egress = egress;
         this.identities = identities;
@@ -107,7 +111,9 @@ final class WatchRouter implements WatchEventSink {
     }
 
     private boolean send(final ClientSession session, final Watch watch, final WatchEvent event) {
-        return sessions.hasRoomForEvent(watch.sessionId()) && identities.sendIdentity(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
+        return sessions.hasRoomForEvent(watch.sessionId())
+                && identities.sendIdentity(session, event.holder(), event.token())
+                && egress.onEvent(session, watch, event);
     }
 
     private void reportGap(final Watch watch) {

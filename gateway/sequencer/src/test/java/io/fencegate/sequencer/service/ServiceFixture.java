@@ -449,7 +449,11 @@ final class ServiceFixture {
                 yield "Identity holder=" + d.clientId() + " label=" + d.label() + " principal=" + d.principal();
             }
             case DetachedDecoder.TEMPLATE_ID -> "Detached";
-            case RepeatWaitsDecoder.TEMPLATE_ID -> "RepeatWaits client=" + new RepeatWaitsDecoder().wrapAndApplyHeader(in, offset, h).clientId();
+            case RepeatWaitsDecoder.TEMPLATE_ID ->
+                "RepeatWaits client="
+                        + new RepeatWaitsDecoder()
+                                .wrapAndApplyHeader(in, offset, h)
+                                .clientId();
             default -> "template " + h.templateId();
         };
     }

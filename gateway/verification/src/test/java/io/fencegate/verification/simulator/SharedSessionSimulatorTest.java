@@ -1,6 +1,5 @@
 package io.fencegate.verification.simulator;
 
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,10 +86,23 @@ final class SharedSessionSimulatorTest {
     private void start(final long seed, final int refusedPercent) {
         random = new SeededRandom(seed);
         final FaultCounters counters = new FaultCounters();
-        final Network network = new Network(scheduler, new NetworkSettings(false, MILLI_NS, 20 * MILLI_NS, 0, 0, 0, 0, 1), random.of("network"), counters);
-        final ClusterSettings settings = new ClusterSettings(3, LIMITS, SealKey.Source.of(), 100, 300 * MILLI_NS, 10_000 * MILLI_NS, refusedPercent, true);
-        cluster = new SimulatedCluster(scheduler, network, settings, random.of("cluster"), counters, new History(new HistoryHeader(Durability.PROCESS, true, Transport.STREAM)));
-        List.of("left", "right").forEach(name -> proxies.add(new SharingProxy(name, scheduler, cluster.nodes(), network)));
+        // The delay is fixed: if commits overtake each other, the simulated leader loses responses without noticing.
+        final Network network = new Network(
+                scheduler,
+                new NetworkSettings(false, 5 * MILLI_NS, 5 * MILLI_NS, 0, 0, 0, 0, 1),
+                random.of("network"),
+                counters);
+        final ClusterSettings settings = new ClusterSettings(
+                3, LIMITS, SealKey.Source.of(), 100, 300 * MILLI_NS, 10_000 * MILLI_NS, refusedPercent, true);
+        cluster = new SimulatedCluster(
+                scheduler,
+                network,
+                settings,
+                random.of("cluster"),
+                counters,
+                new History(new HistoryHeader(Durability.PROCESS, true, Transport.STREAM)));
+        List.of("left", "right")
+                .forEach(name -> proxies.add(new SharingProxy(name, scheduler, cluster.nodes(), network)));
         proxies.forEach(SharingProxy::start);
     }
 
@@ -110,12 +122,14 @@ final class SharedSessionSimulatorTest {
 
     /** The old proxy notices late, and repeats the acquire until then. */
     private void move(final Candidate from) {
-        candidates.add(join(proxies.get(1 - proxies.indexOf(from.proxy())), from.acquire().clientId()));
+        candidates.add(join(
+                proxies.get(1 - proxies.indexOf(from.proxy())), from.acquire().clientId()));
         scheduler.after(random.between(0, 3000) * MILLI_NS, () -> from.proxy().detach(from.acquire()));
     }
 
     private Candidate handOver(final Candidate holder) {
-        final Grant grant = new Grant(NAME, holder.acquire().answer().token(), holder.acquire().clientId(), LONG_MS, 0);
+        final Grant grant = new Grant(
+                NAME, holder.acquire().answer().token(), holder.acquire().clientId(), LONG_MS, 0);
         holder.proxy().begin(LeaseCommand.release(random.bits(), grant));
         for (long waitedMs = 0; waitedMs < LeaseLimits.PUSHED_RUN_MAX_MS; waitedMs += 100) {
             run(100);

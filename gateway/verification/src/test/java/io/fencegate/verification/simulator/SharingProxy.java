@@ -1,6 +1,5 @@
 package io.fencegate.verification.simulator;
 
-
 import io.fencegate.client.sequencer.CommandPublisher;
 import io.fencegate.client.sequencer.EgressAdapter;
 import io.fencegate.client.sequencer.RepeatFilter;
@@ -32,7 +31,8 @@ final class SharingProxy extends Actor implements SequencerTransport {
     private final LeaseSession session = new LeaseSession(TIMES);
     private final CommandPublisher publisher = new CommandPublisher();
     private final RepeatFilter filter = new RepeatFilter(this::offer, new EgressAdapter(session), this::nowNs);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.HEADER_LENGTH + DetachEncoder.BLOCK_LENGTH]);
+    private final UnsafeBuffer buffer =
+            new UnsafeBuffer(new byte[WireLimits.HEADER_LENGTH + DetachEncoder.BLOCK_LENGTH]);
     private final SequencerPort port;
     private int sent;
 
@@ -50,7 +50,9 @@ final class SharingProxy extends Actor implements SequencerTransport {
     /** Stops repeating a command, and detaches its client. */
     void detach(final LeaseCommand command) {
         session.forget(command);
-        new DetachEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).clientId(command.clientId());
+        new DetachEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .clientId(command.clientId());
         SchemaHistory.COMMANDS.stamp(buffer);
         filter.offer(buffer, 0, buffer.capacity());
     }

@@ -72,7 +72,13 @@ public final class SequencerPort implements SequencerTransport, CommandOutlet {
     }
 
     /** Like the other constructor, for a proxy, which does not decode the responses. */
-    public SequencerPort(final Actor client, final List<? extends Actor> nodes, final Network network, final EgressHandler adapter, final CallTimes times, final Jitter jitter) {
+    public SequencerPort(
+            final Actor client,
+            final List<? extends Actor> nodes,
+            final Network network,
+            final EgressHandler adapter,
+            final CallTimes times,
+            final Jitter jitter) {
         this.client = client;
         this.nodes = nodes;
         this.network = network;
