@@ -21,14 +21,17 @@ import io.fencegate.client.relay.StreamKind;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
+import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -94,6 +97,42 @@ class JavaClientFailoverTest {
         } finally {
             servers.startGateway();
         }
+    }
+
+    @Test
+    void aConnectionSleepsUntilACallerOrALostProxyWakesIt() throws Exception {
+        final TlsProxy proxy = startProxy(servers.clientConfig());
+        final TcpForwarder balancer = add(new TcpForwarder(proxy.port()));
+        final Set<Thread> others = Thread.getAllStackTraces().keySet();
+        final FencegateConnection gate = add(FencegateConnection.connect(proxy.url("", balancer.port()) + PATIENT));
+        try (HeldLock held = gate.mutex("asleep").acquire()) {
+            awaitSleepOfNewConnections(others);
+            assertTrue(held.write(new byte[1]).verdict().isSuccess());
+
+            balancer.breakAndForwardTo(proxy.port());
+            Await.until(() -> proxy.counter(ProxyCounter.CONNECTIONS_ACCEPTED) > 1);
+            awaitSleepOfNewConnections(others);
+            assertTrue(held.write(new byte[1]).verdict().isSuccess());
+        }
+    }
+
+    /** Waits until their threads have used no CPU for longer than any tick. */
+    private static void awaitSleepOfNewConnections(final Set<Thread> others) {
+        final List<Thread> loops = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("fencegate-connection") && !others.contains(thread))
+                .toList();
+        final AtomicLong usedNs = new AtomicLong();
+        final AtomicLong sinceNs = new AtomicLong();
+        Await.until(() -> {
+            final long nowNs = System.nanoTime();
+            final long cpuNs = loops.stream()
+                    .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+                    .sum();
+            if (usedNs.getAndSet(cpuNs) != cpuNs) {
+                sinceNs.set(nowNs);
+            }
+            return cpuNs > 0 && nowNs - sinceNs.get() > TimeUnit.MILLISECONDS.toNanos(600);
+        });
     }
 
     private static String numberOf(final byte[] payload) {

@@ -52,7 +52,7 @@ public final class TlsProxy implements AutoCloseable {
         for (int i = 0; i < ports.length; i++) {
             url.append(i == 0 ? "" : ",").append("127.0.0.1:").append(ports[i]);
         }
-        return url + "?ca=" + pem;
+        return url + "?order=listed&ca=" + pem;
     }
 
     int port() {

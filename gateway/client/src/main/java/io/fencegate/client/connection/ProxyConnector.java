@@ -5,14 +5,17 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.relay.ProxyAddresses;
 import io.fencegate.client.relay.RelayLink;
+import io.fencegate.client.relay.SocketWait;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.agrona.CloseHelper;
 
 /** Turns a connection string that names proxies into a polling client. Used on the connection's thread. */
 final class ProxyConnector implements ClientSource {
+    private final SocketWait sleeper = new SocketWait();
     private final ProxyAddresses proxies;
     private final ClientConfig config;
 
@@ -38,10 +41,10 @@ final class ProxyConnector implements ClientSource {
 
     @Override
     public FencegateClient connect() {
-        pending = new RelayLink(proxies, config.login()).await(config.callTimeoutNs());
+        pending = new RelayLink(proxies, config.login(), sleeper).await(config.callTimeoutNs());
         final FencegateClient client = newClient();
         try {
-            client.describe("fencegate");
+            awaitSequencer(client);
         } catch (final LeaseRefusedException ignored) {
             // Any response proves that the sequencer has accepted the login.
         } catch (final RuntimeException | LinkageError failure) {
@@ -51,9 +54,33 @@ final class ProxyConnector implements ClientSource {
         return client;
     }
 
+    /** A blocking call would spin. */
+    private void awaitSequencer(final FencegateClient client) {
+        final PendingDescribe describe = client.offerDescribe("fencegate");
+        final long startNs = System.nanoTime();
+        while (describe.state() == null) {
+            final long events = current.events();
+            if (current.cycle(client::poll) == 0 && current.events() == events && describe.state() == null) {
+                final long nowNs = System.nanoTime();
+                current.plan().onPending();
+                sleeper.sleep(current.prepareSleep(nowNs, nowNs - startNs), true);
+            }
+        }
+    }
+
+    @Override
+    public SocketWait sleeper() {
+        return sleeper;
+    }
+
+    @Override
+    public RelayLink relay() {
+        return current;
+    }
+
     @Override
     public void connectLater() {
-        pending = new RelayLink(proxies, config.login());
+        pending = new RelayLink(proxies, config.login(), sleeper);
     }
 
     @Override
@@ -72,7 +99,7 @@ final class ProxyConnector implements ClientSource {
             if (current != null && !current.isOutdated()) {
                 return null;
             }
-            pending = new RelayLink(proxies, config.login());
+            pending = new RelayLink(proxies, config.login(), sleeper);
             failedSearches = 0;
         }
         if (!pending.checkConnection()) {
@@ -105,7 +132,8 @@ final class ProxyConnector implements ClientSource {
 
     @Override
     public void reset() {
-        close();
+        CloseHelper.quietClose(pending);
+        pending = null;
         current = null;
     }
 
@@ -121,7 +149,7 @@ final class ProxyConnector implements ClientSource {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(pending);
-        pending = null;
+        reset();
+        sleeper.close();
     }
 }

@@ -144,6 +144,7 @@ public final class FetchLink implements AutoCloseable {
             due.addAll(delayed);
             delayed.clear();
         }
+        gateway.pollWithin(delayed.isEmpty() ? PatientClock.STEP_MAX_NS : RETRY_DELAY_NS);
         superviseConnection();
         if (connection.isLost()) {
             drop();
@@ -158,7 +159,8 @@ public final class FetchLink implements AutoCloseable {
             isTimeoutStale = false;
             timeout.next(nowNs + (immediateCount == 0 && isEstablished ? WAIT_NS : 0));
         }
-        final boolean isLate = (!isEstablished || !inFlight.isEmpty() || !due.isEmpty()) && timeout.isLate(nowNs);
+        final boolean isLate = (!isEstablished || !inFlight.isEmpty() || !due.isEmpty())
+                && timeout.isLate(nowNs - gateway.loadDelayNs());
         if (isOverdue && !isLate) {
             CloseHelper.close(finder);
         }

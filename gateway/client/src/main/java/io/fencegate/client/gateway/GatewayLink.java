@@ -43,6 +43,7 @@ import org.agrona.DirectBuffer;
 public final class GatewayLink implements AutoCloseable {
     private static final Jitter JITTER = boundNs -> ThreadLocalRandom.current().nextLong(boundNs + 1);
     private static final long POLL_GAP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CLOCK_AGE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
     private static final long LINK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final WriterSessions writers = new WriterSessions();
@@ -153,10 +154,22 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Returns the port to pass to a writer's offer, after {@link #reopenAfterPause} if nothing is in flight. */
     public SessionPort portForOffer(final WriterSession writer) {
+        if (address.relayed() != null && session != null && writer.window().size() == 0) {
+            catchUpAfterSleep();
+        }
         if (writer.window().inFlight() == 0) {
             reopenAfterPause(writer);
         }
         return port();
+    }
+
+    /** A sleep on the proxy's socket is no pause, since the session's end would have ended it. Only the clocks are old. */
+    private void catchUpAfterSleep() {
+        final long realNs = System.nanoTime();
+        if (realNs - session.polledNs() > CLOCK_AGE_MAX_NS
+                && address.relayed().link().plan().covers(realNs)) {
+            poll();
+        }
     }
 
     /**
@@ -226,7 +239,15 @@ public final class GatewayLink implements AutoCloseable {
     /** Runs a duty cycle for the session and for the writers that have something to do. */
     public int poll() {
         final long nowNs = timer.nowNs();
-        return pollSession(nowNs) + writers.work(nowNs, port());
+        final int workCount = pollSession(nowNs) + writers.work(nowNs, port());
+        if (address.relayed() != null && !isIdle()) {
+            address.relayed().link().plan().onPending();
+        }
+        return workCount;
+    }
+
+    private boolean isIdle() {
+        return session == null ? !isNeeded() : session.isActive() && !session.isWaiting() && writers.isIdle();
     }
 
     /** Only receives responses, so that they need not wait for the clock and the timeouts. */
@@ -268,7 +289,7 @@ public final class GatewayLink implements AutoCloseable {
         } else if (wasConnecting && !session.isConnecting()) {
             // A gateway that appears at the end of an attempt gets a whole timeout to respond.
             helloRetry.next(nowNs);
-        } else if (!session.isLost() && helloRetry.isLate(nowNs)) {
+        } else if (!session.isLost() && helloRetry.isLate(nowNs - address.loadDelayNs())) {
             session.lose("timedOut=Hello");
         }
         if (session.isLost()) {
@@ -303,7 +324,7 @@ public final class GatewayLink implements AutoCloseable {
             return 0;
         }
         helloRefusal = null;
-        final GatewaySession found = finder.poll(nowNs, session != null && !session.isOverdue(), true);
+        final GatewaySession found = finder.poll(nowNs, session != null && !isOverdue(nowNs), true);
         if (found != null) {
             if (session != null) {
                 lossReason = "replaced=leader";
@@ -325,7 +346,8 @@ public final class GatewayLink implements AutoCloseable {
     private boolean isLeaderWanted(final long nowNs) {
         if (session != null) {
             neededNs = nowNs;
-            return silence.isSilent(nowNs, session.isWaiting(), session.responses()) || session.isOverdue();
+            final boolean isSilent = silence.isSilent(nowNs, session.isWaiting(), session.responses());
+            return isSilent && silence.silentNs(nowNs) >= address.loadDelayNs() / 3 || isOverdue(nowNs);
         }
         if (isNeeded()) {
             neededNs = nowNs;
@@ -333,6 +355,11 @@ public final class GatewayLink implements AutoCloseable {
         }
         // The next call may come soon, and can use the connections of the one that timed out.
         return finder.isSearching() && nowNs - neededNs < settings.times().attemptTimeoutNs();
+    }
+
+    /** A second session with a leader that is only busy would cost it another login and more opens. */
+    private boolean isOverdue(final long nowNs) {
+        return session.isOverdue() && (!session.isWaiting() || silence.silentNs(nowNs) >= address.loadDelayNs());
     }
 
     private boolean isNeeded() {

@@ -219,4 +219,16 @@ public final class GatewayPlace {
         uri.put(CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME, Long.toString(responsesRegistrationId));
         return uri.toString();
     }
+
+    /** Returns {@link RelayLink#loadDelayNs()}, or 0 without a proxy. */
+    public long loadDelayNs() {
+        return relayed == null ? 0 : relayed.link().loadDelayNs();
+    }
+
+    /** Limits the sleep after this duty cycle, if the client sleeps on a proxy's socket. */
+    public void pollWithin(final long durationNs) {
+        if (relayed != null) {
+            relayed.link().plan().wakeWithin(durationNs);
+        }
+    }
 }

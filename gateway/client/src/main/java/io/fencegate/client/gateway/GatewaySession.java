@@ -15,7 +15,6 @@ import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -31,7 +30,6 @@ import org.agrona.collections.Long2ObjectHashMap;
  * methods return false or 0 if nothing was sent.
  */
 public final class GatewaySession implements SessionPort, AutoCloseable {
-    private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long HELLO_CORRELATION_ID = 1;
 
     /** With fewer pending requests, a session is not pipelining, and each write is sent at once. */
@@ -138,7 +136,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             return workCount + (appends.resume() ? 1 : 0);
         } else if (state == GatewaySessionState.ACTIVE && !closes.isEmpty()) {
             flushCloses();
-        } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > KEEP_ALIVE_INTERVAL_NS) {
+        } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > connection.keepAliveIntervalNs()) {
             return workCount + (onOffered(publisher.keepAlive(clientId)) ? 1 : 0);
         }
         return workCount;

@@ -2,6 +2,7 @@ package io.fencegate.client.gateway;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
+import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.leader.LeaderSearch;
@@ -9,6 +10,7 @@ import io.fencegate.client.session.leader.MemberPort;
 import io.fencegate.core.grant.Verdict;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
@@ -19,6 +21,14 @@ import org.agrona.CloseHelper;
  * <p>Used on the client's thread. Nothing blocks.
  */
 public final class LeaderFinder implements AutoCloseable {
+    /** Through a proxy, the pause between two Hellos grows by this part of the search's age, up to a limit. */
+    private static final int AGE_DIVISOR = 32;
+
+    private static final long AGE_PAUSE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The pause also gets this part of the load delay. It is random, so that the clients of a proxy ask at different times. */
+    private final double loadShare = ThreadLocalRandom.current().nextDouble(0.125, 0.25);
+
     private final Supplier<Aeron> driver;
     private final GatewayPlace gateway;
     private final List<GatewayPlace> members;
@@ -26,6 +36,7 @@ public final class LeaderFinder implements AutoCloseable {
     private final String label;
     private final GatewaySession[] sessions;
     private final LeaderSearch search;
+    private long urgentSinceNs;
     private long sessionCount;
     private int leader = LeaderSearch.NONE;
 
@@ -85,8 +96,27 @@ public final class LeaderFinder implements AutoCloseable {
                 search.onNotLeading(member, nowNs);
             }
         }
-        search.work(nowNs, isConnected ? leader : LeaderSearch.NONE, isUrgent);
+        final int current = isConnected ? leader : LeaderSearch.NONE;
+        if (gateway.relayed() == null) {
+            search.work(nowNs, current, isUrgent);
+        } else {
+            searchThrough(gateway.relayed().link(), nowNs, current, isUrgent);
+        }
         return null;
+    }
+
+    private void searchThrough(final RelayLink link, final long nowNs, final int current, final boolean isUrgent) {
+        if (!search.isRunning() || !isUrgent) {
+            urgentSinceNs = nowNs;
+        }
+        final long loadPauseNs = isUrgent ? (long) (link.loadDelayNs() * loadShare) : link.loadDelayNs();
+        search.slowDown(
+                loadPauseNs + Math.min((nowNs - urgentSinceNs) / AGE_DIVISOR, AGE_PAUSE_MAX_NS), link.loadDelayNs());
+        search.work(nowNs, current, isUrgent);
+        link.plan().onPending();
+        if (link.isConnected()) {
+            link.plan().wakeWithin(search.quietNs());
+        }
     }
 
     /** Returns the member that was found last. */

@@ -10,6 +10,7 @@ import io.fencegate.client.relay.RelayStream;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,6 +30,9 @@ final class RelayedGateway implements SessionChannel, RequestStream {
     private static final int CLAIM_START = DataHeaderFlyweight.HEADER_LENGTH;
 
     private static final long SENT = 1;
+
+    /** It wakes nobody, and goes with the next renewal or heartbeat. That is well within the gateway's 30 s. */
+    private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final UnsafeBuffer claimed = new UnsafeBuffer();
     private final RelayLink link;
@@ -101,6 +105,11 @@ final class RelayedGateway implements SessionChannel, RequestStream {
     @Override
     public void allowDelay(final boolean isAllowed) {
         mayDelay = isAllowed;
+    }
+
+    @Override
+    public long keepAliveIntervalNs() {
+        return KEEP_ALIVE_INTERVAL_NS;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.fencegate.client.link.ResponseSignal;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -55,6 +56,11 @@ public interface SessionChannel extends AutoCloseable {
 
     /** Sets whether the requests from now on may wait briefly for others. It is true only while polls are certain. */
     default void allowDelay(final boolean isAllowed) {}
+
+    /** Returns the silence after which a session sends a {@code KeepAlive}. */
+    default long keepAliveIntervalNs() {
+        return TimeUnit.SECONDS.toNanos(1);
+    }
 
     /** Starts a login if the refusal of the first request calls for one, and returns whether it did. */
     boolean logsIn(Verdict refusal);

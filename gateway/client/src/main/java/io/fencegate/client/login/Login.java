@@ -1,5 +1,6 @@
 package io.fencegate.client.login;
 
+import io.fencegate.client.secret.DerivedCache;
 import io.fencegate.client.secret.SecretTracker;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.LoginChallenge;
@@ -29,6 +30,8 @@ public final class Login {
 
     /** The sequencer and the gateway may have different credentials files, and the files and the secret may change. */
     private static final int KEYS_MAX = 8;
+
+    private static final DerivedCache<byte[]> SHARED_KEYS = new DerivedCache<>(256);
 
     private final Map<KeyInput, byte[]> keys = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
@@ -155,7 +158,11 @@ public final class Login {
     }
 
     private static byte[] derive(final byte[] secret, final LoginChallenge challenge) {
-        return Scram.clientKey(secret, challenge.salt(), challenge.iterations());
+        return SHARED_KEYS.get(
+                () -> Scram.clientKey(secret, challenge.salt(), challenge.iterations()),
+                secret,
+                challenge.salt(),
+                Integer.toString(challenge.iterations()).getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

@@ -118,19 +118,33 @@ public final class FrameQueue {
         skip(HEADER_LENGTH + bodyLength());
     }
 
+    /** Returns the number of bytes by which it has grown. */
+    public int growth() {
+        return bytes.capacity() - CAPACITY_INITIAL;
+    }
+
+    /** Returns to the initial capacity, if the content fits. */
+    public void shrink() {
+        if (growth() > 0 && length() <= CAPACITY_INITIAL) {
+            moveTo(ByteBuffer.allocate(CAPACITY_INITIAL));
+        }
+    }
+
     private void reserve(final int added) {
         if (bytes.capacity() - tail >= added) {
             return;
         }
         final int length = length();
-        final byte[] before = bytes.array();
         // Moving more than half of the array again and again would make the cost grow with the square of the length.
         final int needed = Math.max(length + added, 2 * length);
-        if (needed > before.length) {
-            bytes = ByteBuffer.allocate(BitUtil.findNextPositivePowerOfTwo(needed));
-            buffer.wrap(bytes.array());
-        }
-        System.arraycopy(before, head, bytes.array(), 0, length);
+        moveTo(needed > bytes.capacity() ? ByteBuffer.allocate(BitUtil.findNextPositivePowerOfTwo(needed)) : bytes);
+    }
+
+    private void moveTo(final ByteBuffer target) {
+        final int length = length();
+        System.arraycopy(bytes.array(), head, target.array(), 0, length);
+        bytes = target;
+        buffer.wrap(target.array());
         head = 0;
         tail = length;
     }

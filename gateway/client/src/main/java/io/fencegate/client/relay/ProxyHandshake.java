@@ -16,6 +16,7 @@ import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Connects a socket, logs in with the proxy's Redis commands, and starts the relay. It blocks until interrupted. */
@@ -23,8 +24,12 @@ final class ProxyHandshake implements AutoCloseable {
     private static final int LINE_LENGTH_MAX = 8 * 1024;
     private static final int QUOTED_LENGTH_MAX = 300;
 
+    /** Limits the TLS handshakes that compute at once. Hundreds would take the cores from the threads that renew locks. */
+    private static final Semaphore CORES = new Semaphore(Runtime.getRuntime().availableProcessors());
+
     private final Selector selector = Selector.open();
     private final ProxySocket socket;
+    private final long connectTimeoutNs;
     private final long timeoutNs;
     private boolean hasReply;
 
@@ -49,8 +54,9 @@ final class ProxyHandshake implements AutoCloseable {
         }
     }
 
-    /** The timeout applies to each step. A login gets twice as long, because the proxy asks the servers. */
-    ProxyHandshake(final ProxySocket socket, final long timeoutNs) throws IOException {
+    /** {@code timeoutNs} applies to each reply. A login gets twice as long, because the proxy asks the servers. */
+    ProxyHandshake(final ProxySocket socket, final long connectTimeoutNs, final long timeoutNs) throws IOException {
+        this.connectTimeoutNs = connectTimeoutNs;
         this.socket = socket;
         this.timeoutNs = timeoutNs;
     }
@@ -58,7 +64,7 @@ final class ProxyHandshake implements AutoCloseable {
     Greeting run(final InetSocketAddress address, final Principal principal, final byte[] secret) throws IOException {
         socket.channel.configureBlocking(false);
         socket.channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        final long deadlineNs = System.nanoTime() + timeoutNs;
+        final long deadlineNs = System.nanoTime() + connectTimeoutNs;
         socket.channel.connect(address);
         while (!socket.channel.finishConnect()) {
             await(SelectionKey.OP_CONNECT, deadlineNs);
@@ -123,17 +129,37 @@ final class ProxyHandshake implements AutoCloseable {
         socket.output.room(request.size()).put(request.toByteArray());
         socket.output.onAdded(request.size());
 
-        boolean isFlushed = socket.flush();
-        // Measured from here, because the first TLS handshake of a JVM spends long on loading classes.
-        final long deadlineNs = System.nanoTime() + limitNs;
+        boolean isFlushed = exchange(false);
+        // Only the waits for the proxy count, not the time for which this JVM loads classes or waits for a core.
+        long deadlineNs = System.nanoTime() + limitNs;
         for (String line = takeLine(); ; line = takeLine()) {
             if (line != null) {
                 hasReply = true;
                 return line;
             }
             await(SelectionKey.OP_READ | (isFlushed ? 0 : SelectionKey.OP_WRITE), deadlineNs);
-            socket.receive();
-            isFlushed = socket.flush();
+            final long readyNs = System.nanoTime();
+            isFlushed = exchange(true);
+            deadlineNs += System.nanoTime() - readyNs;
+        }
+    }
+
+    /** Returns whether all output was sent. */
+    private boolean exchange(final boolean receives) throws IOException {
+        boolean hasCore = false;
+        try {
+            hasCore = socket.isHandshaking() && CORES.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS);
+            if (receives) {
+                socket.receive();
+            }
+            return socket.flush();
+        } catch (final InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the client was closed");
+        } finally {
+            if (hasCore) {
+                CORES.release();
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -31,6 +32,8 @@ final class ProxySearch {
     private final Login login;
     private final List<Integer> expected;
     private final long timeoutNs;
+    private final long loadDelayNs;
+    private final SocketWait sleeper;
 
     private int index;
     private SSLContext tls;
@@ -48,13 +51,18 @@ final class ProxySearch {
      *
      * @param first the index of the proxy to try first
      * @param expected the member counts that a proxy must have, or null for any
+     * @param sleeper is woken at the end; may be null
      */
     ProxySearch(
             final ProxyAddresses addresses,
             final Login login,
             final int first,
             final List<Integer> expected,
-            final long timeoutNs) {
+            final long timeoutNs,
+            final long loadDelayNs,
+            final SocketWait sleeper) {
+        this.loadDelayNs = loadDelayNs;
+        this.sleeper = sleeper;
         this.addresses = addresses;
         this.login = login;
         this.index = first;
@@ -66,6 +74,15 @@ final class ProxySearch {
 
     boolean isDone() {
         return isDone;
+    }
+
+    /** Waits for the end, the time limit or an interrupt. */
+    void await(final long limitNs) {
+        try {
+            TimeUnit.NANOSECONDS.timedJoin(thread, limitNs);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns the socket, which is ready for frames, or null if no proxy relays. */
@@ -126,6 +143,9 @@ final class ProxySearch {
             problems.add(failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString());
         } finally {
             isDone = true;
+            if (sleeper != null) {
+                sleeper.wake();
+            }
         }
     }
 
@@ -149,7 +169,7 @@ final class ProxySearch {
         try {
             channel = SocketChannel.open();
             final ProxySocket opened = tls == null ? new ProxySocket(channel) : new TlsSocket(channel, tls, proxy);
-            handshake = new ProxyHandshake(opened, timeoutNs);
+            handshake = new ProxyHandshake(opened, timeoutNs, timeoutNs + 2 * loadDelayNs);
             return tryKeep(
                     opened, handshake.run(new InetSocketAddress(host, proxy.getPort()), login.principal(), secret));
         } catch (final ProxyHandshake.RefusedException refused) {

@@ -14,10 +14,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Used on the client's thread. Nothing blocks.
  */
 final class RelayConnection {
-    static final long SILENCE_MAX_NS = 4 * RelayProtocol.HEARTBEAT_INTERVAL_NS;
-
-    private static final long HEARTBEAT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
-
     /** A send costs as much as dozens of small writes, so those of a burst wait this long for each other. */
     private static final long BURST_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -25,9 +21,11 @@ final class RelayConnection {
 
     private final Int2ObjectHashMap<RelayStream> streams = new Int2ObjectHashMap<>();
     private final ProxySocket socket;
-    private long receivedNs = System.nanoTime();
-    private long heartbeatNs = receivedNs;
-    private long burstSentNs = receivedNs - BURST_INTERVAL_NS;
+    private final Heartbeats heartbeats;
+    private long burstSentNs = System.nanoTime() - BURST_INTERVAL_NS;
+    private boolean isBatching;
+    private boolean isSocketFull;
+    private boolean hasNewRequest;
     private boolean isDelayed;
     private int streamId;
     private IOException loss;
@@ -35,8 +33,17 @@ final class RelayConnection {
     /** Set while a stream's handler runs, because receiving could move the bytes that it reads. */
     boolean isDelivering;
 
-    RelayConnection(final ProxySocket socket) {
+    /** Counts the frames of streams that were sent, received or delivered, and the ends of streams. */
+    long events;
+
+    /** Null if the client is polled without sleeping on the socket. */
+    final SocketWait sleeper;
+
+    RelayConnection(final ProxySocket socket, final Heartbeats heartbeats, final SocketWait sleeper) {
         this.socket = socket;
+        this.heartbeats = heartbeats;
+        this.sleeper = sleeper;
+        heartbeats.onConnected();
     }
 
     /** Sends and receives, and returns the work count. */
@@ -45,22 +52,19 @@ final class RelayConnection {
             return 0;
         }
         try {
+            timeNewRequest(nowNs);
             // The socket is read first, so that a pause of this process is not taken for the proxy's silence.
             if (socket.receive()) {
-                receivedNs = nowNs;
-            } else if (nowNs - receivedNs > SILENCE_MAX_NS) {
-                throw new SocketTimeoutException(
-                        "the proxy was silent for " + TimeUnit.NANOSECONDS.toMillis(SILENCE_MAX_NS) + " ms");
+                heartbeats.onReceived();
             }
             final int count = dispatch();
-            if (nowNs - heartbeatNs >= HEARTBEAT_INTERVAL_NS) {
-                heartbeatNs = nowNs;
-                socket.output.add(RelayProtocol.HEARTBEAT, 0, 0);
+            if (!heartbeats.check(nowNs, socket.output)) {
+                throw new SocketTimeoutException("the proxy was silent, and did not reply to a heartbeat");
             }
             if (isDelayed) {
                 flushBurst(nowNs);
             } else {
-                socket.flush();
+                flush();
             }
             // A caller that finds no work may sleep.
             return count + (isDelayed ? 1 : 0);
@@ -78,9 +82,38 @@ final class RelayConnection {
             if (stream != null) {
                 stream.onFrame(input);
                 count++;
+            } else if (input.type() == RelayProtocol.HEARTBEAT && input.bodyLength() > 0) {
+                heartbeats.onLoadDelay(input.bodyInt(0));
             }
         }
+        events += count;
         return count;
+    }
+
+    /** The next poll takes the time, which saves each write a reading of the clock. */
+    void onRequest() {
+        hasNewRequest = true;
+        events++;
+    }
+
+    private void timeNewRequest(final long nowNs) {
+        if (hasNewRequest) {
+            hasNewRequest = false;
+            heartbeats.onRequest(nowNs);
+        }
+    }
+
+    /** Makes the sleeper watch the socket, and returns the time until the next poll is due. */
+    long prepareSleep(final long nowNs) {
+        timeNewRequest(nowNs);
+        sleeper.watch(socket.channel, isSocketFull);
+        return isDelayed ? 0 : heartbeats.quietNs(nowNs);
+    }
+
+    /** While this is set nothing is sent, so that the frames of a duty cycle share a TLS record. */
+    void setBatching(final boolean value) {
+        isBatching = value;
+        flushUnlessDelayed();
     }
 
     RelayStream open(final StreamKind kind, final int partition, final int member) {
@@ -91,11 +124,13 @@ final class RelayConnection {
         socket.output.buffer().putInt(body, kind.ordinal(), LITTLE_ENDIAN);
         socket.output.buffer().putInt(body + Integer.BYTES, partition, LITTLE_ENDIAN);
         socket.output.buffer().putInt(body + 2 * Integer.BYTES, member, LITTLE_ENDIAN);
+        onRequest();
         flush();
         return stream;
     }
 
     void close(final int id) {
+        events++;
         if (streams.remove(id) != null && loss == null) {
             socket.output.add(RelayProtocol.CLOSE, id, 0);
             flush();
@@ -106,8 +141,8 @@ final class RelayConnection {
     void flush() {
         isDelayed = false;
         try {
-            if (loss == null) {
-                socket.flush();
+            if (loss == null && !isBatching) {
+                isSocketFull = !socket.flush();
             }
         } catch (final IOException failure) {
             lose(failure);
@@ -143,6 +178,7 @@ final class RelayConnection {
     void lose(final IOException cause) {
         if (loss == null) {
             loss = cause;
+            events++;
             socket.close();
             streams.values().forEach(RelayStream::wake);
         }

@@ -6,6 +6,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.Backoff;
+import io.fencegate.client.session.PatientClock;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.io.IOException;
@@ -14,10 +15,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * Keeps a client connected to one of its proxies. It moves to the next when the connection breaks or is silent, and when
  * the client has lacked a server for a while, because that proxy may be cut off.
+ *
+ * <p>A proxy with many clients announces a {@linkplain #loadDelayNs() load delay}. It extends the timeouts and spreads the
+ * retries, because thousands of clients that start again would make a busy proxy busier.
  *
  * <p>Used on the client's thread. Only {@link #await} blocks.
  */
@@ -39,13 +44,13 @@ public final class RelayLink implements AutoCloseable {
     private static final int MISMATCHES_MIN = 8;
 
     private static final long OUTAGE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long AWAIT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final Backoff backoff = new Backoff(
-            RETRY_FIRST_NS,
-            RETRY_LONGEST_NS,
-            bound -> ThreadLocalRandom.current().nextLong(bound + 1));
+    private final Backoff backoff = new Backoff(RETRY_FIRST_NS, RETRY_LONGEST_NS, RelayLink::randomUpTo);
+    private final Heartbeats heartbeats = new Heartbeats();
+    private final SleepPlan plan = new SleepPlan();
+    private final SocketWait sleeper;
     private final ProxyAddresses addresses;
+    private final ProxyAddresses searchOrder;
     private final Login login;
 
     private BooleanSupplier isServerMissed = () -> false;
@@ -69,12 +74,23 @@ public final class RelayLink implements AutoCloseable {
     private long connectedNs;
     private long checkedNs = idleNs;
     private long servedNs;
+    private boolean wasServerMissed;
+    private long pastEvents;
+    private boolean isInCycle;
     private boolean isClosed;
 
     /** Creates a link that connects at its first poll. */
     public RelayLink(final ProxyAddresses addresses, final Login login) {
+        this(addresses, login, null);
+    }
+
+    /** Creates a link whose client sleeps between duty cycles. The caller closes the sleeper. */
+    public RelayLink(final ProxyAddresses addresses, final Login login, final SocketWait sleeper) {
         JvmFlags.check();
+        heartbeats.setWaiting(sleeper == null);
+        this.sleeper = sleeper;
         this.addresses = addresses;
+        this.searchOrder = addresses.inSearchOrder();
         this.login = login;
     }
 
@@ -94,7 +110,13 @@ public final class RelayLink implements AutoCloseable {
                 close();
                 throw failure();
             }
-            LockSupport.parkNanos(AWAIT_POLL_NS);
+            final long nowNs = System.nanoTime();
+            final long leftNs = timeoutNs - (nowNs - startNs);
+            if (search == null) {
+                LockSupport.parkNanos(Math.min(leftNs, backoff.leftNs(nowNs)));
+            } else {
+                search.await(leftNs);
+            }
         }
         return this;
     }
@@ -106,8 +128,11 @@ public final class RelayLink implements AutoCloseable {
 
     /** Sends, receives and reconnects, and returns the work count. */
     public int poll() {
+        if (isClosed || isInCycle) {
+            return 0;
+        }
         final long nowNs = System.nanoTime();
-        if (isClosed || nowNs - idleNs < REPEAT_NS) {
+        if (nowNs - idleNs < REPEAT_NS) {
             return 0;
         }
         final int workCount = connection == null ? 0 : connection.poll(nowNs);
@@ -118,18 +143,88 @@ public final class RelayLink implements AutoCloseable {
         return workCount;
     }
 
+    /** Runs a duty cycle of the client with one read and one write of the socket, and returns the work count. */
+    public int cycle(final IntSupplier client) {
+        plan.start();
+        final int workCount = poll();
+        try {
+            setInCycle(true);
+            return workCount + client.getAsInt();
+        } finally {
+            setInCycle(false);
+        }
+    }
+
+    private void setInCycle(final boolean value) {
+        isInCycle = value;
+        if (connection != null) {
+            connection.setBatching(value);
+        }
+    }
+
+    public SleepPlan plan() {
+        return plan;
+    }
+
+    /**
+     * Prepares the sleeper after a {@link #cycle}, on the sleeper's thread, and returns how long it may sleep.
+     *
+     * @param quietNs the time since {@link #events()} has changed
+     */
+    public long prepareSleep(final long nowNs, final long quietNs) {
+        if (isConnected()) {
+            plan.wakeWithin(connection.prepareSleep(nowNs));
+        } else if (search == null && !isClosed) {
+            plan.wakeWithin(backoff.leftNs(nowNs));
+        }
+        if (!isConnected() || wasServerMissed || isServerMissed.getAsBoolean()) {
+            plan.onPending();
+        }
+        return plan.end(nowNs, quietNs, loadDelayNs());
+    }
+
+    /** Returns a count that changes whenever a stream or the connection does something. */
+    public long events() {
+        return pastEvents + (connection == null ? 0 : connection.events);
+    }
+
+    /** Sets whether the client waits for a grant, an event or a record. It then exchanges more heartbeats. */
+    public void setWaiting(final boolean isWaiting) {
+        heartbeats.setWaiting(isWaiting);
+    }
+
+    /** Returns how much longer responses may take because of the proxy's load. It is 0 with few clients. */
+    public long loadDelayNs() {
+        return heartbeats.loadDelayNs();
+    }
+
+    /** Limits the load delay to what the client's TTLs and timeouts leave room for. */
+    public void limitLoadDelay(final long maxNs) {
+        heartbeats.limitLoadDelay(maxNs);
+    }
+
+    private static long randomUpTo(final long bound) {
+        return ThreadLocalRandom.current().nextLong(bound + 1);
+    }
+
+    private void replaceConnection(final RelayConnection replacement) {
+        pastEvents = events() + 1;
+        connection = replacement;
+    }
+
     private void supervise(final long nowNs) {
         if (connection != null && connection.loss() != null) {
             problem = new IOException("lost the proxy: " + connection.loss().getMessage());
-            connection = null;
+            replaceConnection(null);
             if (nowNs - connectedNs > RETRY_LONGEST_NS) {
                 backoff.onSuccess();
             }
-            backoff.onFailure(nowNs);
+            backoff.onFailure(nowNs + randomUpTo(loadDelayNs() / 4));
         }
         if (search == null) {
             if ((connection == null || isOutageLong(nowNs)) && backoff.mayTry(nowNs)) {
-                search = new ProxySearch(addresses, login, next, memberCounts(), stepTimeoutNs);
+                search = new ProxySearch(
+                        searchOrder, login, next, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper);
             }
         } else if (search.isDone()) {
             final ProxySearch ended = search;
@@ -143,19 +238,22 @@ public final class RelayLink implements AutoCloseable {
             return false;
         }
         // The time for which this process was not polling is no outage.
-        servedNs += Math.max(0, nowNs - checkedNs - 2 * OUTAGE_CHECK_NS);
+        servedNs += Math.max(0, nowNs - checkedNs - PatientClock.STEP_MAX_NS);
         checkedNs = nowNs;
-        if (!isServerMissed.getAsBoolean()) {
-            servedNs = nowNs;
+        final boolean isMissed = isServerMissed.getAsBoolean();
+        if (!isMissed || !wasServerMissed) {
+            // In a long election all clients miss the server, and must not all connect to another proxy at once.
+            servedNs = nowNs + loadDelayNs() + randomUpTo(loadDelayNs());
             outageMaxNs = OUTAGE_FIRST_NS;
         }
+        wasServerMissed = isMissed;
         return nowNs - servedNs > outageMaxNs;
     }
 
     private void onSearchEnded(final ProxySearch ended, final long nowNs) {
         final boolean hasConnection = isConnected();
         checkedNs = nowNs;
-        servedNs = nowNs;
+        servedNs = nowNs + loadDelayNs();
         if (hasConnection) {
             outageMaxNs = Math.min(2 * outageMaxNs, OUTAGE_LONGEST_NS);
         }
@@ -165,7 +263,7 @@ public final class RelayLink implements AutoCloseable {
                 login.secrets().onRefused(ended.secret());
             }
             stepTimeoutNs = Math.min(2 * stepTimeoutNs, STEP_TIMEOUT_LONGEST_NS);
-            backoff.onFailure(nowNs);
+            backoff.onFailure(nowNs + randomUpTo(loadDelayNs() / 2));
             if (!hasConnection) {
                 failedSearch = ended;
                 failedSearches++;
@@ -175,7 +273,7 @@ public final class RelayLink implements AutoCloseable {
             ended.cancel();
         } else {
             disconnect("the client has moved to another proxy");
-            connection = new RelayConnection(ended.socket());
+            replaceConnection(new RelayConnection(ended.socket(), heartbeats, sleeper));
             connectedNs = nowNs;
             greeting = ended.greeting();
             secret = ended.secret();
@@ -259,6 +357,7 @@ public final class RelayLink implements AutoCloseable {
 
     private void disconnect(final String reason) {
         if (connection != null) {
+            connection.setBatching(false);
             connection.flush();
             connection.lose(new IOException(reason));
         }

@@ -38,6 +38,10 @@ public final class RelayProtocol {
     /** Only the proxy's has a body: an int32 with the code of a login refusal or 0, and then the reason in UTF-8. */
     public static final byte CLOSE = 5;
 
+    /**
+     * One with a body from the client is a probe. Its int32 is the silence, in milliseconds, after which the proxy should
+     * close the connection. The proxy replies with an int32: the milliseconds by which its load may delay responses.
+     */
     public static final byte HEARTBEAT = 6;
 
     public static final int OPEN_LENGTH = 3 * Integer.BYTES;
@@ -45,8 +49,16 @@ public final class RelayProtocol {
     /** The most streams that a client may have open. */
     public static final int STREAMS_MAX = 256;
 
-    /** The proxy sends at least this often. */
+    /** The proxy sends at least this often, until the first probe. */
     public static final long HEARTBEAT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The shortest silence that a probe may ask for, and the limit before the first probe. */
+    public static final int SILENCE_MIN_MS = 10_000;
+
+    public static final int SILENCE_MAX_MS = 30_000;
+
+    /** The longest delay that a proxy announces. */
+    public static final int LOAD_DELAY_MAX_MS = 4_000;
 
     private RelayProtocol() {}
 }

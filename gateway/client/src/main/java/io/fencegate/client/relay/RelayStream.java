@@ -29,6 +29,7 @@ public final class RelayStream implements AutoCloseable {
     private String endReason;
     private LoginRefusal refusal;
     private ResponseSignal signal;
+    private boolean wakesSleeper;
 
     RelayStream(final RelayConnection connection, final int id, final FrameQueue output) {
         this.connection = connection;
@@ -69,6 +70,8 @@ public final class RelayStream implements AutoCloseable {
     void wake() {
         if (signal != null) {
             signal.wake();
+        } else if (wakesSleeper) {
+            connection.sleeper.wake();
         }
     }
 
@@ -82,6 +85,7 @@ public final class RelayStream implements AutoCloseable {
         connection.isDelivering = true;
         try {
             while (count < limit && !inbox.isEmpty()) {
+                connection.events++;
                 if (inbox.type() == RelayProtocol.CONNECTED) {
                     inbox.remove();
                     connects++;
@@ -133,6 +137,7 @@ public final class RelayStream implements AutoCloseable {
         final int start = flow.addMessage(headLength + length);
         output.buffer().putBytes(start, head, 0, headLength);
         output.buffer().putBytes(start + headLength, body, offset, length);
+        connection.onRequest();
         return true;
     }
 
@@ -161,8 +166,12 @@ public final class RelayStream implements AutoCloseable {
         return refusal;
     }
 
-    /** Makes the stream's frames trigger a signal until it closes. Returns false if they cannot. */
+    /** Makes the stream's frames wake the link's sleeper, or else trigger a signal. Returns false if they cannot. */
     public boolean tryAttach(final ResponseSignal responses) {
+        wakesSleeper = connection.sleeper != null;
+        if (wakesSleeper) {
+            return true;
+        }
         if (signal == null && responses.tryAttachSocket(this, connection.channel())) {
             signal = responses;
         }

@@ -1,5 +1,6 @@
 package io.fencegate.client.relay;
 
+import io.fencegate.client.secret.DerivedCache;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -42,32 +42,69 @@ final class TlsContexts {
     private static final int DER_SEQUENCE = 0x30;
     private static final int DER_LONG_FORM = 0x80;
 
+    /** A resumed session skips the check of the certificate, which may expire meanwhile. */
+    private static final int SESSION_TIMEOUT_S = 3600;
+
+    private static final DerivedCache<SSLContext> SHARED = new DerivedCache<>(16);
+
+    /** A file's content, or a null path and no text if the parameter is not set. */
+    private record PemFile(String parameter, Path path, String text) {
+        PemFile(final String parameter, final Path path) {
+            this(parameter, path, path == null ? "" : read(parameter, path));
+        }
+
+        /** An empty file differs from none. */
+        byte[] cacheKey() {
+            return (path == null ? "" : parameter + text).getBytes(StandardCharsets.ISO_8859_1);
+        }
+    }
+
     private TlsContexts() {}
 
     /**
-     * Reads the files as they are now.
+     * Reads the files as they are now. While they are unchanged, connections share a context and resume its sessions.
      *
      * @throws IllegalArgumentException if one is unusable
      */
     static SSLContext of(final ProxyAddresses addresses) {
+        final PemFile certificate = new PemFile("cert", addresses.certificate());
+        final PemFile key = addresses.key() == null ? certificate : new PemFile("key", addresses.key());
+        final PemFile authorities = new PemFile("ca", addresses.authorities());
+        if (authorities.path() == null && certificate.path() == null) {
+            return jvmDefault();
+        }
+        return SHARED.get(
+                () -> create(certificate, key, authorities),
+                certificate.cacheKey(),
+                key.cacheKey(),
+                authorities.cacheKey());
+    }
+
+    private static SSLContext jvmDefault() {
         try {
-            if (addresses.authorities() == null && addresses.certificate() == null) {
-                return SSLContext.getDefault();
-            }
+            return SSLContext.getDefault();
+        } catch (final GeneralSecurityException unusable) {
+            throw new IllegalArgumentException("Cannot set up TLS: " + unusable, unusable);
+        }
+    }
+
+    private static SSLContext create(final PemFile certificate, final PemFile key, final PemFile authorities) {
+        try {
             final SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    addresses.certificate() == null ? null : identity(addresses),
-                    addresses.authorities() == null ? null : trust(addresses.authorities()),
+                    certificate.path() == null ? null : identity(certificate, key),
+                    authorities.path() == null ? null : trust(authorities),
                     null);
+            context.getClientSessionContext().setSessionTimeout(SESSION_TIMEOUT_S);
             return context;
         } catch (final GeneralSecurityException | IOException unusable) {
             throw new IllegalArgumentException("Cannot set up TLS: " + unusable, unusable);
         }
     }
 
-    private static TrustManager[] trust(final Path file) throws GeneralSecurityException, IOException {
+    private static TrustManager[] trust(final PemFile file) throws GeneralSecurityException, IOException {
         final KeyStore store = emptyStore();
-        for (final Certificate authority : certificates("ca", file)) {
+        for (final Certificate authority : certificates(file)) {
             store.setCertificateEntry("authority" + store.size(), authority);
         }
         final TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -75,11 +112,11 @@ final class TlsContexts {
         return factory.getTrustManagers();
     }
 
-    private static KeyManager[] identity(final ProxyAddresses addresses) throws GeneralSecurityException, IOException {
-        final List<Certificate> chain = certificates("cert", addresses.certificate());
-        final PrivateKey key = privateKey(
-                Objects.requireNonNullElse(addresses.key(), addresses.certificate()),
-                chain.get(0).getPublicKey());
+    private static KeyManager[] identity(final PemFile certificate, final PemFile keyFile)
+            throws GeneralSecurityException, IOException {
+        final List<Certificate> chain = certificates(certificate);
+        final PrivateKey key =
+                privateKey(keyFile.path(), keyFile.text(), chain.get(0).getPublicKey());
         final KeyStore store = emptyStore();
         store.setKeyEntry("client", key, NO_PASSWORD, chain.toArray(Certificate[]::new));
         final KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -93,27 +130,26 @@ final class TlsContexts {
         return store;
     }
 
-    private static List<Certificate> certificates(final String parameter, final Path file) {
+    private static List<Certificate> certificates(final PemFile file) {
         final List<Certificate> certificates = new ArrayList<>();
-        final Matcher block = BLOCK.matcher(read(parameter, file));
+        final Matcher block = BLOCK.matcher(file.text());
         while (block.find()) {
             if (block.group(1).equals("CERTIFICATE")) {
                 try {
                     certificates.add(CertificateFactory.getInstance("X.509")
                             .generateCertificate(new ByteArrayInputStream(decode(block))));
                 } catch (final CertificateException | IllegalArgumentException invalid) {
-                    throw unusable(parameter, file, "it has an invalid certificate");
+                    throw unusable(file.parameter(), file.path(), "it has an invalid certificate");
                 }
             }
         }
         if (certificates.isEmpty()) {
-            throw unusable(parameter, file, "it has no PEM block of the type CERTIFICATE");
+            throw unusable(file.parameter(), file.path(), "it has no PEM block of the type CERTIFICATE");
         }
         return certificates;
     }
 
-    private static PrivateKey privateKey(final Path file, final PublicKey certified) {
-        final String text = read("key", file);
+    private static PrivateKey privateKey(final Path file, final String text, final PublicKey certified) {
         if (text.contains("ENCRYPTED")) {
             throw unusable(
                     "key", file, "it is encrypted; decrypt it with: openssl pkey -in ENCRYPTED.pem -out KEY.pem");

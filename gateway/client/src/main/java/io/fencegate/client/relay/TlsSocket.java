@@ -18,9 +18,13 @@ import javax.net.ssl.SSLParameters;
  * proxy's certificate and host name are verified. The JDK allocates for each TLS record.
  */
 final class TlsSocket extends ProxySocket {
+    private static final int RECEIVED_LENGTH_INITIAL = 2 * 1024;
+    private static final int BUFFER_LENGTH_MAX = 2 * CHUNK_LENGTH;
+
     private final SSLEngine engine;
-    private final ByteBuffer received = ByteBuffer.allocate(2 * CHUNK_LENGTH);
-    private final ByteBuffer encrypted = ByteBuffer.allocate(2 * CHUNK_LENGTH).flip();
+    private ByteBuffer received = ByteBuffer.allocate(RECEIVED_LENGTH_INITIAL);
+    private ByteBuffer encrypted;
+    private boolean hasSentOutput;
 
     TlsSocket(final SocketChannel channel, final SSLContext context, final InetSocketAddress proxy) {
         super(channel);
@@ -29,6 +33,13 @@ final class TlsSocket extends ProxySocket {
         final SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
+        encrypted =
+                ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
+    }
+
+    @Override
+    boolean isHandshaking() {
+        return !hasSentOutput;
     }
 
     @Override
@@ -36,10 +47,17 @@ final class TlsSocket extends ProxySocket {
         if (requireOpen(channel.read(received)) == 0) {
             return false;
         }
+        if (!received.hasRemaining() && received.capacity() < BUFFER_LENGTH_MAX) {
+            received = ByteBuffer.allocate(2 * received.capacity()).put(received.flip());
+        }
         received.flip();
         boolean hasProgress = true;
         while (hasProgress && received.hasRemaining()) {
-            final SSLEngineResult result = engine.unwrap(received, input.room(CHUNK_LENGTH));
+            SSLEngineResult result = engine.unwrap(received, input.room(Math.min(received.remaining(), CHUNK_LENGTH)));
+            if (result.getStatus() == Status.BUFFER_OVERFLOW) {
+                // A provider may demand room for the longest record.
+                result = engine.unwrap(received, input.room(CHUNK_LENGTH));
+            }
             input.onAdded(result.bytesProduced());
             hasProgress = advance(result);
             if (result.getStatus() != Status.CLOSED && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
@@ -68,6 +86,11 @@ final class TlsSocket extends ProxySocket {
         final SSLEngineResult result = engine.wrap(output.first(CHUNK_LENGTH), encrypted.clear());
         encrypted.flip();
         output.skip(result.bytesConsumed());
+        hasSentOutput |= result.bytesConsumed() > 0;
+        if (result.getStatus() == Status.BUFFER_OVERFLOW && encrypted.capacity() < BUFFER_LENGTH_MAX) {
+            encrypted = ByteBuffer.allocate(BUFFER_LENGTH_MAX).flip();
+            return true;
+        }
         if (result.getStatus() == Status.CLOSED) {
             throw new EOFException("the proxy closed the connection");
         }

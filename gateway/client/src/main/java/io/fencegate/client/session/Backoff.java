@@ -52,4 +52,9 @@ public final class Backoff {
         }
         return !isPausing;
     }
+
+    /** Returns what is left of the delay. */
+    public long leftNs(final long nowNs) {
+        return isPausing ? Math.max(0, notBeforeNs - nowNs) : 0;
+    }
 }

@@ -69,6 +69,14 @@ public final class WakeupScheduler<T extends WakeupScheduler.Entry> {
         return ready.size();
     }
 
+    /** Returns the time until an entry is ready or due, or {@link Long#MAX_VALUE} if there is no timer. */
+    public long quietNs(final long nowNs) {
+        if (hasReady()) {
+            return 0;
+        }
+        return timers.isEmpty() ? Long.MAX_VALUE : timers.get(0).dueNs - nowNs;
+    }
+
     public boolean hasReady() {
         return !ready.isEmpty();
     }

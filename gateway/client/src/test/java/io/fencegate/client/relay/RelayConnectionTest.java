@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** What a client does with a proxy's frames, valid or not. */
 class RelayConnectionTest {
     private final ScriptedSocket socket = new ScriptedSocket();
-    private final RelayConnection connection = new RelayConnection(socket);
+    private final RelayConnection connection = new RelayConnection(socket, new Heartbeats(), null);
     private final RelayStream stream = connection.open(StreamKind.WRITES, 0, 0);
 
     /** The test adds to its input directly. */
@@ -84,13 +84,14 @@ class RelayConnectionTest {
 
     @Test
     void aPauseOfTheClientIsNoSilenceOfTheProxy() {
-        final long laterNs = System.nanoTime() + 100 * RelayConnection.SILENCE_MAX_NS;
+        connection.poll(System.nanoTime());
+        final long laterNs = System.nanoTime() + 100 * Heartbeats.PROBE_TIMEOUT_NS;
         socket.input.add(RelayProtocol.HEARTBEAT, 0, 0);
         connection.poll(laterNs);
-        connection.poll(laterNs + RelayConnection.SILENCE_MAX_NS);
+        connection.poll(laterNs + Heartbeats.PROBE_TIMEOUT_NS - 1);
         assertNull(connection.loss());
 
-        connection.poll(laterNs + RelayConnection.SILENCE_MAX_NS + 1);
+        connection.poll(laterNs + Heartbeats.PROBE_TIMEOUT_NS);
         assertInstanceOf(SocketTimeoutException.class, connection.loss());
         assertNotNull(stream.endReason());
     }
@@ -111,7 +112,7 @@ class RelayConnectionTest {
         for (int seed = 0; seed < 5_000; seed++) {
             final Random random = new Random(seed);
             final ScriptedSocket fuzzed = new ScriptedSocket();
-            final RelayConnection own = new RelayConnection(fuzzed);
+            final RelayConnection own = new RelayConnection(fuzzed, new Heartbeats(), null);
             final RelayStream target = own.open(StreamKind.READS, 0, 0);
             for (int step = 0; step < 20 && own.loss() == null; step++) {
                 final byte[] body = new byte[random.nextInt(24)];

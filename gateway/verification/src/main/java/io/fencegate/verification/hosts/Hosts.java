@@ -74,7 +74,8 @@ final class Hosts {
     static String proxyUrl(final int first, final Path login) {
         return IntStream.range(first, first + COUNT)
                 .mapToObj(host -> Network.address(host % COUNT))
-                .collect(Collectors.joining(",", "fencegate+tls://", "?credentials=" + login + "&ca=" + CERTIFICATE));
+                .collect(Collectors.joining(
+                        ",", "fencegate+tls://", "?order=listed&credentials=" + login + "&ca=" + CERTIFICATE));
     }
 
     /** Runs {@code fencegate credentials} on the secret file, which the hosts share. */

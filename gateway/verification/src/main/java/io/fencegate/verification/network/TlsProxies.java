@@ -38,7 +38,7 @@ final class TlsProxies {
                 .toList();
         final String url = PORTS.stream()
                 .map(port -> router + ":" + port)
-                .collect(Collectors.joining(",", "fencegate+tls://", "?ca=" + tls.certificate()));
+                .collect(Collectors.joining(",", "fencegate+tls://", "?order=listed&ca=" + tls.certificate()));
         addresses = ConnectionString.parse(url).proxies().orElseThrow();
     }
 

@@ -25,7 +25,8 @@ public final class Parameters {
             "dir",
             "ca",
             "cert",
-            "key");
+            "key",
+            "order");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
     private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 

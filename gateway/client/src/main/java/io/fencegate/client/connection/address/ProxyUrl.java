@@ -22,6 +22,7 @@ public final class ProxyUrl {
             refuse(parameters, List.of("ca", "cert", "key"), " applies only to " + TLS_SCHEME);
         }
         if (!hasTls && !scheme.equals(TCP_SCHEME)) {
+            refuse(parameters, List.of("order"), " applies only to proxies");
             return null;
         }
         refuse(
@@ -42,7 +43,16 @@ public final class ProxyUrl {
                 hasTls,
                 file(parameters, "ca"),
                 file(parameters, "cert"),
-                file(parameters, "key"));
+                file(parameters, "key"),
+                isOrdered(parameters));
+    }
+
+    private static boolean isOrdered(final Parameters parameters) {
+        final String order = parameters.get("order").orElse("random");
+        if (!order.equals("random") && !order.equals("listed")) {
+            throw new IllegalArgumentException("order must be random or listed");
+        }
+        return order.equals("listed");
     }
 
     private static Path file(final Parameters parameters, final String name) {

@@ -92,6 +92,10 @@ final class CallerPolling {
 
     private <T extends CompletableFuture<?>> void pollOrDelegate(
             final Polled source, final T result, final Predicate<T> shouldStop, final long maxNs) {
+        if (!idle.maySpin()) {
+            idle.wake();
+            return;
+        }
         idle.onCallerPolled();
         if (!tryPoll(source, result, shouldStop, maxNs) && !awaitTurn(result, shouldStop, maxNs)) {
             // Set first, so that either a poller sees it when it stops or this thread sees that none is left.
@@ -132,7 +136,7 @@ final class CallerPolling {
     }
 
     private <T> boolean tryPoll(final Polled source, final T subject, final Predicate<T> shouldStop, final long maxNs) {
-        if (Thread.currentThread().isInterrupted() || !pollers.tryAcquire()) {
+        if (Thread.currentThread().isInterrupted() || !idle.maySpin() || !pollers.tryAcquire()) {
             return false;
         }
         try {

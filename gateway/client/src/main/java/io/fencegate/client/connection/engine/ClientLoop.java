@@ -44,19 +44,23 @@ public final class ClientLoop {
 
     private final ReentrantLock mutex = new ReentrantLock();
 
-    private final Supplier<Boolean> cycle = this::cycle;
+    private final Supplier<Boolean> cycle = this::cycleAndPlan;
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks(this::awaitMutex);
     private final ClientLog log = new ClientLog(callbacks);
     private final Observers observers = new Observers(log);
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
-    private final LoopIdle idle = new LoopIdle(thread);
-    private final CallerPolling callers = new CallerPolling(this, idle, this::cycleForCaller);
+    private final Thread thread;
+    private final LoopIdle idle;
+    private final CallerPolling callers;
     private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
+
+    /** Null unless the connection uses a proxy. */
+    private final RelaySleep relay;
+
     private LockTable locks;
     private WindowPool windows;
     private FencegateClient client;
@@ -65,6 +69,7 @@ public final class ClientLoop {
     private volatile boolean isReconnecting;
     private volatile boolean hasConnected;
     private boolean hadProgress;
+    private boolean hadCallbacks;
     private long cycledNs = System.nanoTime();
     private volatile boolean isClosed;
     private volatile Throwable failure;
@@ -72,6 +77,11 @@ public final class ClientLoop {
     public ClientLoop(final ClientSource source, final Duration timeout) {
         this.source = source;
         this.timeoutNs = timeout.toNanos();
+        relay = source.sleeper() == null ? null : new RelaySleep(this, source.sleeper());
+        thread = Callbacks.daemon(
+                "fencegate-connection", relay == null ? this::run : () -> RelaySleep.runCounted(this::run));
+        idle = new LoopIdle(thread, relay);
+        callers = new CallerPolling(this, idle, this::cycleForCaller);
     }
 
     /** Connects on the loop's thread, so that Aeron's threads are daemons too, and waits for the result. */
@@ -282,7 +292,7 @@ public final class ClientLoop {
         } catch (final Error error) {
             throw noteError(error);
         } finally {
-            mutex.unlock();
+            unlock(false);
         }
     }
 
@@ -307,6 +317,18 @@ public final class ClientLoop {
                 return;
             }
             Thread.yield();
+        }
+    }
+
+    private void unlock(final boolean hasPolled) {
+        try {
+            if (relay != null) {
+                relay.onUnlock(hasPolled
+                        || isDamaged
+                        || locks != null && locks.scheduler().hasReady());
+            }
+        } finally {
+            mutex.unlock();
         }
     }
 
@@ -359,7 +381,7 @@ public final class ClientLoop {
             } catch (final Error error) {
                 throw noteError(error);
             } finally {
-                mutex.unlock();
+                unlock(true);
             }
         }
     }
@@ -398,6 +420,9 @@ public final class ClientLoop {
         windows = new WindowPool(LockWriter.WRITES_MAX, LockWriter.PAYLOADS_LENGTH_MAX);
         if (source.hasSequencer()) {
             connected.leaseCalls().link().engine().window(COMMAND_WINDOW);
+        }
+        if (relay != null) {
+            relay.use(connected, source.relay());
         }
         client = connected;
         hasConnected |= !isReconnecting;
@@ -442,6 +467,14 @@ public final class ClientLoop {
         }
     }
 
+    private boolean cycleAndPlan() {
+        final boolean hasWorked = cycle();
+        if (relay != null) {
+            relay.plan(tasks, locks, hasWorked, hadCallbacks || isClosed);
+        }
+        return hasWorked;
+    }
+
     private boolean cycle() {
         if (isDamaged) {
             return false;
@@ -461,7 +494,7 @@ public final class ClientLoop {
         final boolean isQueued = awaitsOnlyGrants && !isResting && source.hasSequencer() && !isReconnecting;
         idle.setGrantSignal(isQueued ? sequencer().grantSignal() : null);
         tasks.removeIf(Task::isDone);
-        callbacks.supervise();
+        hadCallbacks = callbacks.supervise();
         // A caller that polls for itself should not have to share its core with this loop.
         if (callers.isAnyPolling()) {
             return false;
@@ -474,13 +507,17 @@ public final class ClientLoop {
 
     /** One poll takes only ten responses, and on a busy host the yield after a duty cycle costs a whole time slice. */
     private int pollClient() {
-        int last = client.poll();
+        int last = pollOnce();
         int workCount = last;
         for (int polls = 1; polls < BACKLOG_POLLS_MAX && last > 0 && client.hasBacklog(); polls++) {
-            last = client.poll();
+            last = pollOnce();
             workCount += last;
         }
         return workCount;
+    }
+
+    private int pollOnce() {
+        return relay == null ? client.poll() : relay.pollClient();
     }
 
     private void followServers() {

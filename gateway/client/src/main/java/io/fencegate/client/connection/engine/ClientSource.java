@@ -2,6 +2,8 @@ package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.relay.RelayLink;
+import io.fencegate.client.relay.SocketWait;
 
 /** Supplies a connection's polling client and owns its media driver, if it has one. */
 public interface ClientSource extends AutoCloseable {
@@ -29,6 +31,16 @@ public interface ClientSource extends AutoCloseable {
 
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
     void reset();
+
+    /** Returns what the connection's thread sleeps on if the clients use a proxy, or else null. */
+    default SocketWait sleeper() {
+        return null;
+    }
+
+    /** Returns the last client's link to its proxy, or null. */
+    default RelayLink relay() {
+        return null;
+    }
 
     boolean hasSequencer();
 

@@ -35,6 +35,7 @@ public final class HolderWatch {
 
     public void close() {
         isClosed = true;
+        loop.wake();
         changes.release();
     }
 

@@ -30,6 +30,9 @@ public final class LockTable implements Task {
     private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int SWEEP_LIMIT = 256;
 
+    /** A loop that sleeps on a socket sweeps this long after the last acquire, and then less and less often. */
+    private static final long SWEEP_SLEEP_MIN_NS = TimeUnit.SECONDS.toNanos(1);
+
     /** Linked in advance, because it also runs when the heap is full. */
     private static final Function<Waiter, Tenure> CANCEL_MINIMUM = LockTable::cancelMinimum;
 
@@ -42,6 +45,8 @@ public final class LockTable implements Task {
     private final LockService service;
     private List<LockSlot> outliving = List.of();
     private long sweptNs = System.nanoTime();
+    private long acquiredNs = sweptNs;
+    private long ttlShortestNs = Long.MAX_VALUE;
     private int unfinishedCount;
     private int activeCount;
     private int queuedCount;
@@ -280,6 +285,8 @@ public final class LockTable implements Task {
             unfinishedCount++;
             slots.put(name, slot);
         }
+        acquiredNs = waiter.createdNs;
+        ttlShortestNs = Math.min(ttlShortestNs, TimeUnit.NANOSECONDS.convert(waiter.request.ttl()));
         slot.add(waiter);
         return slot;
     }
@@ -334,6 +341,21 @@ public final class LockTable implements Task {
             scheduler.cancelTimer(slot);
         }
         return hasProgress;
+    }
+
+    @Override
+    public long quietNs(final long nowNs) {
+        if (sweepOrder.isEmpty()) {
+            return scheduler.quietNs(nowNs);
+        }
+        final long roundNs = Math.max(SWEEP_SLEEP_MIN_NS, nowNs - acquiredNs);
+        final long sweepNs = roundNs / (1 + sweepOrder.size() / SWEEP_LIMIT);
+        return Math.min(scheduler.quietNs(nowNs), Math.max(SWEEP_INTERVAL_NS, sweepNs));
+    }
+
+    /** Returns the shortest TTL that this connection has asked for. Needs the mutex. */
+    long ttlShortestNs() {
+        return ttlShortestNs;
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.concurrent.locks.LockSupport;
  * activity, because most responses wake nobody. Those to follows do, so they do not count as activity. So does the
  * grant of a queued acquire, and a loop that waits for nothing else sleeps at once.
  *
+ * <p>Through a proxy every response wakes the thread, so it leaves its sleeps to a {@link RelaySleep}.
+ *
  * <p>One thread idles; any thread may call the other methods.
  */
 final class LoopIdle {
@@ -25,6 +27,10 @@ final class LoopIdle {
     private static final int SLEEP_DIVISOR = 8;
 
     private final Thread thread;
+
+    /** Null unless the connection uses a proxy. */
+    private final RelaySleep relay;
+
     private volatile long activeNs = System.nanoTime();
     private volatile long sleepMaxNs = SLEEP_MAX_NS;
 
@@ -44,8 +50,25 @@ final class LoopIdle {
     private volatile boolean hasCallerPolled;
     private volatile boolean isFollowerPolling;
 
-    LoopIdle(final Thread thread) {
+    LoopIdle(final Thread thread, final RelaySleep relay) {
         this.thread = thread;
+        this.relay = relay;
+    }
+
+    /** Returns whether the loop and its callers may keep a core while they wait. */
+    boolean maySpin() {
+        return relay == null || !RelaySleep.isCrowded();
+    }
+
+    boolean hasFollows() {
+        return signal != null;
+    }
+
+    /** Returns whether a caller has polled for itself since the last call. */
+    boolean takeCallerPolled() {
+        final boolean hasPolled = hasCallerPolled;
+        hasCallerPolled = false;
+        return hasPolled;
     }
 
     /** Sets whether nobody waits for the loop, so that it may sleep longer. */
@@ -123,6 +146,9 @@ final class LoopIdle {
 
     void interruptSleep() {
         LockSupport.unpark(thread);
+        if (relay != null) {
+            relay.wake();
+        }
         final ResponseSignal sleepingOn = armed;
         if (sleepingOn != null) {
             sleepingOn.wake();
@@ -135,6 +161,10 @@ final class LoopIdle {
         final long nowNs = System.nanoTime();
         final long quietNs = nowNs - activeNs;
         if (standBy(nowNs)) {
+            return;
+        }
+        if (relay != null) {
+            idleOnSocket(hasWorked, quietNs);
             return;
         }
         final ResponseSignal grants = grantSignal;
@@ -157,6 +187,18 @@ final class LoopIdle {
             Thread.yield();
         } else {
             LockSupport.parkNanos(sleepNs);
+        }
+    }
+
+    private void idleOnSocket(final boolean hasWorked, final long quietNs) {
+        if (quietNs < YIELD_NS && grantSignal == null && maySpin()) {
+            Thread.yield();
+        } else if (hasWorked || !relay.isShared()) {
+            relay.sleep();
+        } else if (grantSignal != null || hasFollows() && !isFollowerPolling) {
+            relay.sleepShared(SIGNAL_SLEEP_MIN_NS);
+        } else {
+            LockSupport.parkNanos(Math.min(quietNs / SLEEP_DIVISOR, SLEEP_MAX_NS));
         }
     }
 
@@ -185,8 +227,7 @@ final class LoopIdle {
             current.arm();
             armed = current;
         } else if (!hasWorked) {
-            final boolean isShared = hasCallerPolled;
-            hasCallerPolled = false;
+            final boolean isShared = takeCallerPolled();
             current.watchSockets(!isShared);
             if (current.await(TimeUnit.NANOSECONDS.toMillis(isShared ? SIGNAL_SLEEP_MIN_NS : sleepNs))) {
                 disarm();

@@ -15,6 +15,11 @@ interface Task {
         return isResting();
     }
 
+    /** Returns the time until this task's next timer, for a loop that sleeps on a socket. */
+    default long quietNs(final long nowNs) {
+        return Long.MAX_VALUE;
+    }
+
     /** The connection is closing: fail all waiters and start to clean up. */
     void onClosing();
 

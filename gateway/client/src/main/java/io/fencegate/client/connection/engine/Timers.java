@@ -68,6 +68,11 @@ final class Timers implements Task {
     }
 
     @Override
+    public long quietNs(final long nowNs) {
+        return timers.isEmpty() ? Long.MAX_VALUE : timers.first().dueNs() - (nowNs - createdNs);
+    }
+
+    @Override
     public void onClosing() {
         timers.clear();
     }

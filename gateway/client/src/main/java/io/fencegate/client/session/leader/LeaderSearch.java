@@ -33,6 +33,9 @@ public final class LeaderSearch {
     private final Member[] members;
     private final MemberPort port;
     private boolean isRunning;
+    private long addedPauseNs;
+    private long addedTimeoutNs;
+    private long quietNs;
 
     /**
      * Creates a search that is not running.
@@ -64,13 +67,27 @@ public final class LeaderSearch {
      */
     public int work(final long nowNs, final int current, final boolean isUrgent) {
         isRunning = true;
+        quietNs = Long.MAX_VALUE;
+        final long intervalNs = (isUrgent ? HELLO_INTERVAL_NS : WATCH_INTERVAL_NS) + addedPauseNs;
         int workCount = 0;
         for (int i = 0; i < members.length; i++) {
-            if (i != current && step(i, nowNs, isUrgent ? HELLO_INTERVAL_NS : WATCH_INTERVAL_NS)) {
-                workCount++;
+            if (i != current) {
+                workCount += step(i, nowNs, intervalNs) ? 1 : 0;
+                quietNs = Math.min(quietNs, members[i].pauseLeftNs(nowNs, intervalNs));
             }
         }
         return workCount;
+    }
+
+    /** Lengthens the pause before a member is asked again, and the time that it has to respond. */
+    public void slowDown(final long pauseNs, final long timeoutNs) {
+        addedPauseNs = pauseNs;
+        addedTimeoutNs = timeoutNs;
+    }
+
+    /** Returns the time from the last {@link #work} until a member is asked again. Timeouts do not count. */
+    public long quietNs() {
+        return quietNs;
     }
 
     private boolean step(final int index, final long nowNs, final long intervalNs) {
@@ -85,7 +102,7 @@ public final class LeaderSearch {
         } else if (member.state == State.NOT_LEADING && nowNs - member.respondedNs >= intervalNs) {
             port.repeatHello(index);
             member.await(nowNs);
-        } else if (member.state == State.AWAITING_RESPONSE && member.timeout.isLate(nowNs)) {
+        } else if (member.state == State.AWAITING_RESPONSE && member.timeout.isLate(nowNs - addedTimeoutNs)) {
             // A restarted member never responds on its predecessor's connection.
             port.disconnect(index);
             member.state = State.DISCONNECTED;
@@ -122,7 +139,7 @@ public final class LeaderSearch {
     public void onLost(final int index, final Verdict refusal, final long nowNs) {
         final Member member = members[index];
         port.disconnect(index);
-        member.onFailure(nowNs);
+        member.onFailure(nowNs + addedPauseNs);
         if (refusal != null) {
             member.verdict = refusal;
             member.afterRefusal.onFailure(nowNs);
@@ -210,6 +227,14 @@ public final class LeaderSearch {
 
         boolean mayConnect(final long nowNs) {
             return afterLoss.mayTry(nowNs) && afterRefusal.mayTry(nowNs);
+        }
+
+        long pauseLeftNs(final long nowNs, final long intervalNs) {
+            return switch (state) {
+                case DISCONNECTED -> Math.max(afterLoss.leftNs(nowNs), afterRefusal.leftNs(nowNs));
+                case NOT_LEADING -> respondedNs + intervalNs - nowNs;
+                case AWAITING_RESPONSE -> Long.MAX_VALUE;
+            };
         }
 
         void await(final long nowNs) {

@@ -27,6 +27,11 @@ public final class SilenceTimer {
         return isWaiting && nowNs - sinceNs >= SILENCE_NS;
     }
 
+    /** Returns for how long a response has been due, as of the last observation. */
+    public long silentNs(final long nowNs) {
+        return wasWaiting ? nowNs - sinceNs : 0;
+    }
+
     /** Starts again for a new connection. */
     public void reset() {
         wasWaiting = false;

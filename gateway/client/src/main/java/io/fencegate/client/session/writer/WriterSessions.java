@@ -118,6 +118,11 @@ public final class WriterSessions {
         return !awaitingRoom.isEmpty() || !awaitingOpen.isEmpty() || !awaitingReopen.isEmpty();
     }
 
+    /** {@return whether no writer has anything to send or to wait for} */
+    public boolean isIdle() {
+        return busy.isEmpty() && !hasBacklog();
+    }
+
     /** Runs one duty cycle, and returns the work count. */
     public int work(final long nowNs, final SessionPort port) {
         timeNs = nowNs;

@@ -38,6 +38,18 @@ class LeaderSearchTest implements MemberPort {
     }
 
     @Test
+    void aSlowedSearchAsksLaterAndWaitsLonger() {
+        search.slowDown(500 * MS, 3_000 * MS);
+        work(0, 0);
+        search.onNotLeading(1, 0);
+        assertEquals(List.of(), work(30, 0));
+        assertEquals(500 * MS, search.quietNs());
+        assertEquals(List.of("hello 1"), work(530, 0));
+        assertEquals(List.of(), work(3_999, 0));
+        assertEquals(List.of("disconnect 2"), work(4_000, 0));
+    }
+
+    @Test
     void aMemberThatKeepsFailingIsRetriedWithinAQuarterSecond() {
         work(0, LeaderSearch.NONE);
         for (long ms = 0; ms < 5_000; ms += 250) {

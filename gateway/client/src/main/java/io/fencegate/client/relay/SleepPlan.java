@@ -1,0 +1,51 @@
+package io.fencegate.client.relay;
+
+import io.fencegate.client.session.PatientClock;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Collects, during a duty cycle, how long a client may sleep on its socket afterwards. A timer that must be exact is
+ * passed to {@link #wakeWithin}. Timeouts and retries share a tick, which runs only while something is pending, and slows
+ * down while nothing happens. Used on the client's thread.
+ */
+public final class SleepPlan {
+    private static final long TICK_MIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long TICK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int LOAD_DELAY_DIVISOR = 6;
+
+    private long limitNs;
+    private boolean isPending;
+    private boolean hasEnded;
+    private long wakeNs;
+
+    SleepPlan() {}
+
+    void start() {
+        limitNs = Heartbeats.IDLE_INTERVAL_NS;
+        isPending = false;
+    }
+
+    public void wakeWithin(final long durationNs) {
+        limitNs = Math.min(limitNs, durationNs);
+    }
+
+    /** Notes that a response, a session or a retry is awaited. */
+    public void onPending() {
+        isPending = true;
+    }
+
+    /** Returns the length of the sleep. {@code quietNs} is the time since the last frame. */
+    long end(final long nowNs, final long quietNs, final long loadDelayNs) {
+        if (isPending) {
+            wakeWithin(Math.max(TICK_MIN_NS, Math.min(quietNs / 2, TICK_MAX_NS)) + loadDelayNs / LOAD_DELAY_DIVISOR);
+        }
+        hasEnded = true;
+        wakeNs = nowNs + limitNs;
+        return limitNs;
+    }
+
+    /** Returns whether the time since the last duty cycle is a planned sleep, and not a pause of the process. */
+    public boolean covers(final long nowNs) {
+        return hasEnded && nowNs - wakeNs < PatientClock.STEP_MAX_NS;
+    }
+}
