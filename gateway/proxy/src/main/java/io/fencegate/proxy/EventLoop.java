@@ -129,18 +129,19 @@ final class EventLoop implements AutoCloseable {
     }
 
     private void doWork() {
-        int clientWork = sockets.run(waitNs, TASKS_NS);
+        int socketWork = sockets.run(waitNs, TASKS_NS);
         final long nowNs = clock.nanoTime();
-        clientWork += relays.doWork(nowNs);
         final int backendWork = backend.doWork(nowNs);
-        clientWork += connections.doWork();
+        socketWork += relays.doWork();
+        int connectionWork = connections.doWork();
         if (nowNs - housekeepingNs >= HOUSEKEEPING_INTERVAL_NS) {
             readBackend();
-            relays.checkDeadlines(nowNs);
-            clientWork += connections.checkDeadlines(nowNs);
+            connectionWork += connections.checkDeadlines(nowNs);
             housekeepingNs = nowNs;
         }
-        waitNs = schedule.idle(clientWork, backendWork, nowNs);
+        waitNs = relays.isQuietCrowd()
+                ? schedule.idle(connectionWork, backendWork + socketWork, nowNs)
+                : schedule.idle(connectionWork + socketWork, backendWork, nowNs);
     }
 
     private void readBackend() {

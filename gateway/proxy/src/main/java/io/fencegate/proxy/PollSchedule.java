@@ -32,21 +32,25 @@ final class PollSchedule {
         activeNs = nowNs;
     }
 
-    /** Ends a duty cycle, perhaps with a short pause. Returns how long the next one may wait for a socket. */
-    long idle(final int clientWork, final int backendWork, final long nowNs) {
+    /**
+     * Ends a duty cycle, perhaps with a short pause. Returns how long the next one may wait for a socket.
+     *
+     * @param clientWork the work after which a client's next request is worth staying awake for
+     */
+    long idle(final int clientWork, final int otherWork, final long nowNs) {
         final boolean isAwaitingResponse = backend.isAwaitingResponse() || relays.isAwaitingResponse();
-        if (clientWork > 0 || (backendWork > 0 && isAwaitingResponse)) {
+        if (clientWork > 0 || (otherWork > 0 && isAwaitingResponse)) {
             activeNs = nowNs;
             return NO_WAIT;
         }
         final long waitedNs = nowNs - activeNs;
-        if (backendWork > 0 || spinPhase.tryWait(waitedNs)) {
+        if (otherWork > 0 || relays.hasTurns() || spinPhase.tryWait(waitedNs)) {
             return NO_WAIT;
         }
         if (isAwaitingResponse && waitedNs < PARKING_NS) {
             LockSupport.parkNanos(PARK_NS);
             return NO_WAIT;
         }
-        return isAwaitingResponse || backend.hasWaiters() || !relays.isEmpty() ? WAITER_POLL_NS : IDLE_POLL_NS;
+        return isAwaitingResponse || backend.hasWaiters() || relays.hasWaiters() ? WAITER_POLL_NS : IDLE_POLL_NS;
     }
 }

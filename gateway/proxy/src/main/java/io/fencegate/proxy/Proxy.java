@@ -46,7 +46,7 @@ public final class Proxy implements AutoCloseable {
                     config.connections(), config.idleTimeout().toNanos(), memoryMax);
             final Commands commands = new Commands(backend, config.loginRequired(), counters);
             final CloseReports reports = new CloseReports(counters, clock);
-            final Relays relays = new Relays(config.javaClients(), counters, reports, clock);
+            final Relays relays = new Relays(config.javaClients(), memoryMax, counters, reports, clock);
             final Connections connections =
                     new Connections(limits, commands, startedTls, counters, reports, relays, clock);
             counters.set(ProxyCounter.BUFFERED_BYTES_MAX, memoryMax);

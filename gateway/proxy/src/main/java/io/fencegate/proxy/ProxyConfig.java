@@ -31,7 +31,7 @@ public record ProxyConfig(
         Duration idleTimeout,
         int javaClients) {
     public static final int CONNECTIONS_DEFAULT = 10_000;
-    public static final int JAVA_CLIENTS_DEFAULT = 200;
+    public static final int JAVA_CLIENTS_DEFAULT = 7_500;
     public static final Duration IDLE_TIMEOUT_DEFAULT = Duration.ofMinutes(10);
 
     private static final int CONNECTIONS_MAX = 1_000_000;

@@ -19,9 +19,6 @@ public final class ProxySettings {
     /** File descriptors that a proxy leaves to the servers in its process. */
     private static final long FILES_OF_SERVERS = 2048;
 
-    /** Its sockets, and the wake-ups of its connections at the proxy and at the servers in its process. */
-    private static final long FILES_OF_JAVA_CLIENT = 20;
-
     private static final Pattern FILE_LIMIT = Pattern.compile("Max open files\\s+(\\d{1,18})");
 
     private ProxySettings() {}
@@ -32,9 +29,8 @@ public final class ProxySettings {
                 FILE_LIMIT.matcher(new LinuxHost().text("/proc/self/limits").orElse(""));
         final long limit = found.find() ? Long.parseLong(found.group(1)) : Long.MAX_VALUE;
         final long files = Math.max(limit / 2, limit - FILES_OF_SERVERS);
-        final Configuration fewer =
-                lower(configuration, Settings.PROXY_JAVA_CLIENTS, files / 2 / FILES_OF_JAVA_CLIENT, limit);
-        final long left = files - fewer.get(Settings.PROXY_JAVA_CLIENTS) * FILES_OF_JAVA_CLIENT;
+        final Configuration fewer = lower(configuration, Settings.PROXY_JAVA_CLIENTS, files / 2, limit);
+        final long left = files - fewer.get(Settings.PROXY_JAVA_CLIENTS);
         return lower(fewer, Settings.PROXY_CONNECTIONS, left, limit);
     }
 

@@ -16,6 +16,7 @@ class ProxySettingsTest {
         final Configuration defaults = Configuration.of(Settings.own(), List.of());
 
         assertEquals(ProxyConfig.CONNECTIONS_DEFAULT, defaults.get(Settings.PROXY_CONNECTIONS));
+        assertEquals(ProxyConfig.JAVA_CLIENTS_DEFAULT, defaults.get(Settings.PROXY_JAVA_CLIENTS));
         assertEquals(ProxyConfig.IDLE_TIMEOUT_DEFAULT.toMillis(), defaults.get(Settings.PROXY_IDLE_TIMEOUT));
     }
 }

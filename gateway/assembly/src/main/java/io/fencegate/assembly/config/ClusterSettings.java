@@ -26,7 +26,7 @@ public final class ClusterSettings {
     /** Six heartbeats. A host's death can end both clusters' terms, and the elections take about as long again. */
     private static final String LEADER_TIMEOUT = "600ms";
 
-    /** When a proxy dies, each of its 200 Java clients has two sessions for a while. */
+    /** Enough for 200 clients with sessions of their own, which have two for a while when they reconnect. */
     private static final String SEQUENCER_SESSIONS_MAX = "512";
 
     private ClusterSettings() {}

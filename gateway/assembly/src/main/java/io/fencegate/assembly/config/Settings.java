@@ -516,10 +516,10 @@ public final class Settings {
 
     public static final Setting<Integer> PROXY_JAVA_CLIENTS = new Setting<>(
             "proxy.java.clients",
-            "200",
-            Readers.integer(0, 4096),
-            "Maximum number of Java and CLI clients that connect through the proxy, 0 to 4096."
-                    + " Each has its own sessions with the servers, and uses up to 2 MiB of the proxy's heap.");
+            "7500",
+            Readers.integer(0, 1_000_000),
+            "Maximum number of Java and CLI clients that connect through the proxy, 0 to 1000000."
+                    + " Each needs a file descriptor.");
 
     public static final Setting<Long> PROXY_IDLE_TIMEOUT = new Setting<>(
             "proxy.idle.timeout",

@@ -56,6 +56,9 @@ public final class SharedMemory {
     /** A Java client that looks for the leaders has up to nine connections, each with about 14 counters. */
     private static final int JAVA_CLIENT_COUNTERS_LENGTH = 128 * CountersReader.COUNTER_LENGTH;
 
+    /** Java clients have connections of their own only to servers of an earlier release, which served about this many. */
+    private static final int UNSHARED_JAVA_CLIENTS_MAX = 256;
+
     private final Path parent;
 
     private SharedMemory(final Path parent) {
@@ -172,7 +175,8 @@ public final class SharedMemory {
         if (!isSmall(parent)) {
             context.counterValuesBufferLength(Math.max(
                     context.counterValuesBufferLength(),
-                    BitUtil.findNextPositivePowerOfTwo(javaClients * JAVA_CLIENT_COUNTERS_LENGTH)));
+                    BitUtil.findNextPositivePowerOfTwo(
+                            Math.min(javaClients, UNSHARED_JAVA_CLIENTS_MAX) * JAVA_CLIENT_COUNTERS_LENGTH)));
         }
         require(List.of(Path.of(context.aeronDirectoryName())), context);
         return context;

@@ -48,12 +48,12 @@ class ConfigurationTest {
     }
 
     @Test
-    void aClusterHasSessionsForTheClientsOfAProxyWhileTheyMoveToAnother() {
+    void twoHostsOfAClusterAdmitTenThousandClientsOfEitherKind() {
         final Configuration configuration = ClusterSettings.apply(
                 Configuration.of(Settings.all(), List.of(new Source("flag", Map.of("cluster.members", "a,b,c")))));
 
-        assertTrue(configuration.get(Settings.SEQUENCER_SESSIONS_MAX)
-                > 2 * configuration.get(Settings.PROXY_JAVA_CLIENTS));
+        assertTrue(2 * configuration.get(Settings.PROXY_JAVA_CLIENTS) >= 10_000);
+        assertTrue(2 * configuration.get(Settings.PROXY_CONNECTIONS) >= 10_000);
     }
 
     @Test

@@ -35,26 +35,35 @@ final class Relay {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<RelayedStream> streams = new ArrayList<>();
     private final Upstreams servers;
+    private final Runnable onReady;
 
     /** The index of the stream that is polled first. It rotates, so that a busy one cannot take all the room. */
     private int first;
 
     private boolean isLoginOutdated;
 
-    Relay(final Upstreams servers) {
+    /** What the client's last probe has asked for, or 0 before the first. */
+    private int silenceMs;
+
+    private boolean isProbed;
+    private int announcedDelayMs;
+
+    /** {@code onReady} runs when an upstream that needs no polls has work. */
+    Relay(final Upstreams servers, final Runnable onReady) {
         this.servers = servers;
+        this.onReady = onReady;
     }
 
-    /** Handles the complete frames of the input. Returns whether a server is likely to respond soon. */
-    boolean onInput() throws FramingException {
-        boolean expectsResponse = false;
+    /** Handles the complete frames of the input. Returns to how many a server is likely to respond soon. */
+    int onInput() throws FramingException {
+        int requests = 0;
         for (; input.hasFrame(); input.remove()) {
-            expectsResponse |= onFrame(find(input.streamId()));
+            requests += onFrame(find(input.streamId())) ? 1 : 0;
             if (output.length() > OUTPUT_LENGTH_MAX) {
                 throw new FramingException("the client does not read");
             }
         }
-        return expectsResponse;
+        return requests;
     }
 
     /** The stream is null if a frame has crossed the proxy's close. */
@@ -79,6 +88,11 @@ final class Relay {
                 return false;
             }
             case RelayProtocol.HEARTBEAT -> {
+                if (input.bodyLength() >= Integer.BYTES) {
+                    isProbed = true;
+                    silenceMs = Math.max(
+                            RelayProtocol.SILENCE_MIN_MS, Math.min(input.bodyInt(0), RelayProtocol.SILENCE_MAX_MS));
+                }
                 return false;
             }
             default -> throw new FramingException("type=" + input.type());
@@ -105,7 +119,7 @@ final class Relay {
                 streams.stream().filter(stream -> stream.target.equals(target)).count();
         final int alikeMax = target.kind() == StreamKind.SEQUENCER ? 1 : STREAMS_PER_GATEWAY_MAX;
         if (streams.size() < RelayProtocol.STREAMS_MAX && alike < alikeMax) {
-            streams.add(new RelayedStream(input.streamId(), output, servers, target));
+            streams.add(new RelayedStream(input.streamId(), output, servers, target, onReady));
         } else {
             RelayedStream.addClose(
                     output, input.streamId(), null, "refused=stream open=" + streams.size() + " toThatServer=" + alike);
@@ -166,6 +180,52 @@ final class Relay {
             streams.removeIf(RelayedStream::isEnded);
         }
         return workCount;
+    }
+
+    boolean needsPolls() {
+        for (int i = 0; i < streams.size(); i++) {
+            if (streams.get(i).needsPolls()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Replies to a probe. A changed delay also goes with other output, so that it wakes no idle client. */
+    void announce(final int loadDelayMs) {
+        if (isProbed || sendsProbes() && loadDelayMs != announcedDelayMs && !output.isEmpty()) {
+            isProbed = false;
+            announcedDelayMs = loadDelayMs;
+            output.addInt(RelayProtocol.HEARTBEAT, 0, loadDelayMs);
+        }
+    }
+
+    /** A client that does not needs the proxy's heartbeats. */
+    boolean sendsProbes() {
+        return silenceMs > 0;
+    }
+
+    int silenceMaxMs() {
+        return Math.max(silenceMs, RelayProtocol.SILENCE_MIN_MS);
+    }
+
+    /** Whether the client may be waiting for a grant, an event or a record. */
+    boolean mayBeWaiting() {
+        return silenceMs < RelayProtocol.SILENCE_MAX_MS;
+    }
+
+    /** Returns the bytes that its buffers take beyond those of an idle client. */
+    int memory() {
+        int memory = input.growth() + output.growth();
+        for (int i = 0; i < streams.size(); i++) {
+            memory += streams.get(i).memory();
+        }
+        return memory;
+    }
+
+    void shrink() {
+        input.shrink();
+        output.shrink();
     }
 
     /** Whether the client must connect again, because only then does it send its current secret. */

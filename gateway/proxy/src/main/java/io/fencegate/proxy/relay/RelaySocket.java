@@ -2,6 +2,8 @@ package io.fencegate.proxy.relay;
 
 import io.fencegate.client.relay.FramingException;
 import io.fencegate.client.relay.RelayProtocol;
+import io.fencegate.client.session.WakeupScheduler;
+import io.fencegate.proxy.backend.Upstreams;
 import io.fencegate.proxy.metrics.ProxyCounter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -15,17 +17,25 @@ import java.util.concurrent.TimeUnit;
 
 /** Connects a {@link Relay} to its client's socket, and keeps the times of its last activity. Runs on the event loop. */
 final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelFutureListener {
-    /** As long as the servers keep a silent client's session. */
-    private static final long SILENCE_MAX_NS = TimeUnit.SECONDS.toNanos(10);
+    /** After this long without a message, a client gives back its grown buffers, and its series of requests ends. */
+    static final long IDLE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A series of this many requests is more than a connect or a failover takes. */
+    private static final int BUSY_REQUESTS_MIN = 32;
 
     /** A poll takes few messages of each stream, and their frames should share a write. */
     private static final int POLLS_MAX = 16;
 
     final Channel channel;
+    final Turn turn = new Turn();
 
-    /** Whether it is among the relays that are polled in every duty cycle. */
+    /** Whether it is among the relays for which the event loop stays awake. */
     boolean isActive;
 
+    /** Whether it is among the relays that are swept, because an upstream cannot say when it has work. */
+    boolean isSwept;
+
+    /** When a message last passed in either direction. */
     long activeNs;
 
     /** Whether the client has sent a request since the last output. */
@@ -36,17 +46,28 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
 
     private final Relays owner;
     private final Relay relay;
+    private int requestsInSeries;
     private long receivedNs;
     private long sentNs;
-    private boolean isWriting;
+    private int writingLength;
+    private int countedMemory;
+    private boolean isCountedAsWaiting;
     private boolean isClosed;
 
-    RelaySocket(final Relays owner, final Channel channel, final Relay relay, final long nowNs) {
+    /** The socket's place in the queue and among the timers. */
+    final class Turn extends WakeupScheduler.Entry {
+        RelaySocket socket() {
+            return RelaySocket.this;
+        }
+    }
+
+    RelaySocket(final Relays owner, final Channel channel, final Upstreams servers, final long nowNs) {
         this.owner = owner;
         this.channel = channel;
-        this.relay = relay;
+        relay = new Relay(servers, () -> owner.schedule(this));
         receivedNs = nowNs;
         sentNs = nowNs;
+        activeNs = nowNs;
     }
 
     @Override
@@ -67,48 +88,110 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
     private void onInput() {
         receivedNs = owner.nowNs();
         try {
-            if (relay.onInput()) {
-                isPipelining = isActive && (isPipelining || hasNewRequest);
-                hasNewRequest = true;
-                owner.activate(this, receivedNs);
+            final int requests = relay.onInput();
+            if (requests > 0) {
+                onRequests(requests);
             }
         } catch (final FramingException invalid) {
             owner.report(ProxyCounter.PROTOCOL_ERRORS, this, invalid.getMessage());
             close();
         }
+        owner.schedule(this);
+        account(receivedNs);
+        owner.enforceMemoryLimit();
     }
 
-    /** Polls the streams, writes their output, and returns the work count. */
-    int poll(final long nowNs) {
+    private void onRequests(final int count) {
+        final int earlier = receivedNs - activeNs < IDLE_NS ? requestsInSeries : 0;
+        requestsInSeries = Math.min(earlier + count, BUSY_REQUESTS_MIN);
+        isPipelining = isActive && (isPipelining || hasNewRequest);
+        hasNewRequest = true;
+        owner.onActivity(this, receivedNs);
+    }
+
+    /** Takes a turn: polls the streams, writes their output, sets the timer, and returns the work count. */
+    int poll(final long nowNs, final long realNs) {
         int workCount = 0;
         for (int polls = 0; polls < POLLS_MAX && !isClosed; polls++) {
-            final int polled = relay.poll(nowNs);
+            final int polled = relay.poll(realNs);
             workCount += polled;
             // One message is a blocking call's response, which should not wait for another poll.
             if (polled <= 1) {
                 break;
             }
         }
+        if (workCount > 0) {
+            hasNewRequest &= relay.output.isEmpty();
+            owner.onActivity(this, nowNs);
+            owner.schedule(this);
+        }
         if (relay.isLoginOutdated()) {
             close();
+        } else if (!isClosed && nowNs - silenceEndNs() >= 0) {
+            owner.report(ProxyCounter.CONNECTIONS_TIMED_OUT, this, "a Java client was silent");
+            close();
         }
-        if (relay.output.isEmpty() && nowNs - sentNs >= RelayProtocol.HEARTBEAT_INTERVAL_NS) {
-            relay.output.add(RelayProtocol.HEARTBEAT, 0, 0);
-        } else if (!relay.output.isEmpty()) {
-            hasNewRequest = false;
+        if (!isClosed) {
+            addHeartbeat(nowNs);
+            write(nowNs);
+            account(nowNs);
+            setTimer(nowNs);
         }
-        write(nowNs);
         return workCount;
+    }
+
+    private long silenceEndNs() {
+        return receivedNs + TimeUnit.MILLISECONDS.toNanos(relay.silenceMaxMs());
+    }
+
+    private void addHeartbeat(final long nowNs) {
+        relay.announce(owner.loadDelayMs());
+        if (needsHeartbeats() && nowNs - sentNs >= RelayProtocol.HEARTBEAT_INTERVAL_NS) {
+            relay.output.add(RelayProtocol.HEARTBEAT, 0, 0);
+        }
+    }
+
+    private boolean needsHeartbeats() {
+        return !relay.sendsProbes() && relay.output.isEmpty();
+    }
+
+    private void setTimer(final long nowNs) {
+        owner.scheduleBy(this, silenceEndNs());
+        if (needsHeartbeats()) {
+            owner.scheduleBy(this, sentNs + RelayProtocol.HEARTBEAT_INTERVAL_NS);
+        }
+        if (nowNs - activeNs < IDLE_NS) {
+            owner.scheduleBy(this, activeNs + IDLE_NS);
+        }
+    }
+
+    /** Gives back the buffers that it can spare, and updates the owner's totals. */
+    private void account(final long nowNs) {
+        final boolean isIdle = nowNs - activeNs >= IDLE_NS;
+        if (isIdle || owner.isMemoryScarce()) {
+            relay.shrink();
+        }
+        // Only after a single request, such as a renewal, does output prove that no response is left.
+        final boolean isWaiting = relay.mayBeWaiting() || !isIdle && (hasNewRequest || requestsInSeries > 1);
+        if (!isClosed) {
+            count(relay.memory() + writingLength, isWaiting);
+        }
+    }
+
+    private void count(final int memory, final boolean isWaiting) {
+        owner.addToTotals(memory - countedMemory, (isWaiting ? 1 : 0) - (isCountedAsWaiting ? 1 : 0));
+        countedMemory = memory;
+        isCountedAsWaiting = isWaiting;
     }
 
     /** Netty gets one chunk at a time, so that it buffers no more than that for a client that does not read. */
     private void write(final long nowNs) {
-        if (!isWriting && !isClosed && !relay.output.isEmpty()) {
+        if (writingLength == 0 && !relay.output.isEmpty()) {
             final ByteBuffer chunk = relay.output.first(Relay.OUTPUT_LENGTH_FULL);
             final int length = chunk.remaining();
             final ByteBuf bytes = channel.alloc().ioBuffer(length).writeBytes(chunk);
             relay.output.skip(length);
-            isWriting = true;
+            writingLength = length;
             sentNs = nowNs;
             channel.writeAndFlush(bytes).addListener(this);
         }
@@ -116,18 +199,11 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
 
     @Override
     public void operationComplete(final ChannelFuture write) {
-        isWriting = false;
-        if (!write.isSuccess()) {
+        writingLength = 0;
+        if (write.isSuccess()) {
+            owner.schedule(this);
+        } else {
             channel.close();
-        }
-    }
-
-    /** {@code pausedNs} is a time for which the proxy itself did not run, and which does not count. */
-    void checkSilence(final long nowNs, final long pausedNs) {
-        receivedNs += Math.min(pausedNs, nowNs - receivedNs);
-        if (nowNs - receivedNs > SILENCE_MAX_NS) {
-            owner.report(ProxyCounter.CONNECTIONS_TIMED_OUT, this, "a Java client was silent");
-            close();
         }
     }
 
@@ -152,6 +228,18 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
         return hasNewRequest || isPipelining;
     }
 
+    boolean isBusy() {
+        return requestsInSeries == BUSY_REQUESTS_MIN;
+    }
+
+    boolean needsPolls() {
+        return relay.needsPolls();
+    }
+
+    int memory() {
+        return countedMemory;
+    }
+
     boolean isClosed() {
         return isClosed;
     }
@@ -159,6 +247,8 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
     void close() {
         if (!isClosed) {
             isClosed = true;
+            count(0, false);
+            owner.remove(this);
             channel.close();
             relay.close();
         }

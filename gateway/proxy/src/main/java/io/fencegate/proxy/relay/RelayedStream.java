@@ -26,6 +26,7 @@ final class RelayedStream implements Upstream.Listener {
     private final FrameQueue output;
     private final FlowControl flow;
     private final Upstream upstream;
+    private final Runnable onReady;
 
     /** The messages that the upstream has not taken yet, or null if there are none. */
     private FrameQueue queued;
@@ -39,7 +40,13 @@ final class RelayedStream implements Upstream.Listener {
     /** What a stream is connected to. */
     record Target(StreamKind kind, int partition, int member) {}
 
-    RelayedStream(final int id, final FrameQueue output, final Upstreams servers, final Target target) {
+    RelayedStream(
+            final int id,
+            final FrameQueue output,
+            final Upstreams servers,
+            final Target target,
+            final Runnable onReady) {
+        this.onReady = onReady;
         this.target = target;
         this.id = id;
         this.output = output;
@@ -85,6 +92,14 @@ final class RelayedStream implements Upstream.Listener {
         return isSent;
     }
 
+    boolean needsPolls() {
+        return upstream.needsPolls();
+    }
+
+    int memory() {
+        return queued == null ? 0 : queued.growth();
+    }
+
     int queuedLength() {
         return queued == null ? 0 : queued.length();
     }
@@ -96,6 +111,11 @@ final class RelayedStream implements Upstream.Listener {
 
     boolean isEnded() {
         return isEnded;
+    }
+
+    @Override
+    public void onReady() {
+        onReady.run();
     }
 
     @Override

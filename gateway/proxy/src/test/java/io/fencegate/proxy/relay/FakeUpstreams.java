@@ -34,6 +34,8 @@ public final class FakeUpstreams implements Upstreams {
         final Queue<byte[]> responses = new ArrayDeque<>();
         final Listener listener;
         boolean isFull;
+        boolean needsPolls = true;
+        int polls;
         volatile boolean isClosed;
         private boolean isConnected;
 
@@ -42,7 +44,13 @@ public final class FakeUpstreams implements Upstreams {
         }
 
         @Override
+        public boolean needsPolls() {
+            return needsPolls;
+        }
+
+        @Override
         public int poll(final long nowNs) {
+            polls++;
             if (!isConnected) {
                 isConnected = true;
                 listener.onConnected(MESSAGE_LENGTH_MAX);

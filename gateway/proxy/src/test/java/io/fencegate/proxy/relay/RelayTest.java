@@ -29,7 +29,7 @@ class RelayTest {
     private static final int LONG_LENGTH = 50_000;
 
     private final FakeUpstreams servers = new FakeUpstreams();
-    private final Relay relay = new Relay(servers);
+    private final Relay relay = new Relay(servers, () -> {});
 
     private record Frame(byte type, int streamId, int length) {}
 
@@ -127,7 +127,7 @@ class RelayTest {
     @Test
     void theStreamsToAllPartitionsHaveALimit() throws Exception {
         final FakeUpstreams many = new FakeUpstreams(Collections.nCopies(RelayProtocol.STREAMS_MAX + 1, 1));
-        final Relay wide = new Relay(many);
+        final Relay wide = new Relay(many, () -> {});
         for (int partition = 0; partition <= RelayProtocol.STREAMS_MAX; partition++) {
             addOpen(wide.input, partition, 1, partition, 0);
         }
@@ -152,7 +152,7 @@ class RelayTest {
         int relayed = 0;
         for (int seed = 0; seed < 3_000; seed++) {
             final FakeUpstreams fakes = new FakeUpstreams();
-            final Relay fuzzed = new Relay(fakes);
+            final Relay fuzzed = new Relay(fakes, () -> {});
             try {
                 feed(fuzzed, fakes, new Random(seed));
             } catch (final FramingException expected) {
