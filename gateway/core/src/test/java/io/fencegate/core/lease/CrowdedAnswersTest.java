@@ -18,7 +18,8 @@ class CrowdedAnswersTest {
     private static final int ANSWERS_MAX = 300_000;
 
     private final ResponseLog log = new ResponseLog();
-    private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), new TokenSequence(), log, log);
+    private final TokenSequence tokens = new TokenSequence();
+    private final LeaseTable table = new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, log, log);
     private final UnsafeBuffer name = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
 
     @Test
@@ -43,6 +44,7 @@ class CrowdedAnswersTest {
         assertEquals(REQUESTS, table.cache().find(1).responseCount(), "nobody loses what was there");
         assertTrue(table.cache().find(CLIENTS).responseCount() >= 16);
 
+        tokens.onTerm(0);
         table.enableSharedSessions();
         final long holder = CLIENTS + 1;
         for (int request = 1; request <= 128; request++) {
