@@ -99,11 +99,12 @@ groups:
       - alert: FencegateGatewaySessionsNearLimit
         expr: >-
           fencegate_gateway_sessions >= 0.8 * (fencegate_gateway_sessions_max > 0)
+          or fencegate_gateway_sessions_relayed >= 0.8 * (fencegate_gateway_sessions_relayed_max > 0)
           or fencegate_gateway_readers >= 0.8 * (fencegate_gateway_readers_max > 0)
           or fencegate_gateway_replays_following >= 0.8 * (fencegate_gateway_readers_max > 0)
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "Sessions, readers or following replays use 80 % of gateway.sessions."}
+        annotations: {summary: "Sessions, readers or following replays use 80 % of their limit."}
       - alert: FencegateReplaysNearLimit
         expr: fencegate_gateway_replays_bounded >= 0.8 * (fencegate_gateway_replays_bounded_max > 0)
         for: 5m

@@ -58,6 +58,8 @@ final class MetricHelp {
             case "replays" -> "Replays in progress.";
             case "replaysBounded" -> "Replays in progress that do not follow.";
             case "replaysBoundedMax" -> "Maximum number of replays that do not follow.";
+            case "sessionsRelayed" -> "Open sessions of Java clients behind proxies.";
+            case "sessionsRelayedMax" -> "Limit on the sessions of Java clients behind proxies.";
             case "replaysFollowing" -> "Replays in progress that follow.";
             case "readers" -> "Clients that are connected to read by offset.";
             case "readersMax" ->

@@ -1,5 +1,6 @@
 package io.fencegate.client.gateway;
 
+import io.fencegate.client.relay.StreamKind;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -88,6 +89,11 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
             final Consumer<String> onLost) {
         return new GatewayConnection(
                 aeron, gateway, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, handler, onLost);
+    }
+
+    /** Starts to add the streams of a proxy's trunk, which carries its clients' connections of one kind. */
+    public static GatewayConnection ofTrunk(final Aeron aeron, final GatewayPlace gateway, final StreamKind kind, final FragmentHandler handler, final Consumer<String> onLost) {
+        return kind == StreamKind.WRITES ? ofSession(aeron, gateway.asTrunk(), handler, onLost) : ofReplay(aeron, gateway.asTrunk(), handler, onLost);
     }
 
     /** Returns whether the media driver has added both streams. If it refuses one, the connection is lost. */

@@ -1,5 +1,6 @@
 package io.fencegate.client.gateway;
 
+import io.fencegate.transport.trunk.TrunkProtocol;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
@@ -157,6 +158,16 @@ public final class GatewayPlace {
                     + "aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
         }
         return new GatewayPlace(requests.toString(), "aeron:udp?control-mode=response|control=" + control, login);
+    }
+
+    /** Returns this single address, marked so that the gateway takes a connection to it for a proxy's trunk. */
+    GatewayPlace asTrunk() {
+        final ChannelUri uri = ChannelUri.parse(channel);
+        final String termId = Integer.toString(TrunkProtocol.INITIAL_TERM_ID);
+        uri.put(CommonContext.INITIAL_TERM_ID_PARAM_NAME, termId);
+        uri.put(CommonContext.TERM_ID_PARAM_NAME, termId);
+        uri.put(CommonContext.TERM_OFFSET_PARAM_NAME, "0");
+        return new GatewayPlace(uri.toString(), responseChannel, Login.NONE);
     }
 
     /** Returns the members of a replicated gateway, or nothing if there is one channel. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-/** A connection to one gateway. It does not look at the messages. */
+/** One client's own connection to a gateway of a release without trunks. It does not look at the messages. */
 final class GatewayUpstream implements Upstream {
     /** Bounds how far one poll can exceed the client's credit. */
     private static final int FRAGMENTS_PER_POLL = 8;

@@ -1,5 +1,6 @@
 package io.fencegate.proxy.upstream;
 
+import io.fencegate.transport.trunk.BufferPool;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.AeronLink;
@@ -8,15 +9,19 @@ import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.proxy.backend.Upstream;
 import io.fencegate.proxy.backend.Upstreams;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The servers in a proxy's settings, and the Aeron client that all upstreams share. Only the event loop uses it. */
 public final class Servers implements AutoCloseable {
+    /** The bytes of responses that all clients together may leave unread in the trunks. */
+    private static final long UNREAD_LENGTH_MAX = 64L << 20;
+
     private final ClientThread thread = new ClientThread();
     private final ConnectQueue sequencerQueue = new ConnectQueue(false);
-    private final Map<GatewayPlace, ConnectQueue> gatewayQueues = new IdentityHashMap<>();
+    private final Map<TrunkKey, GatewayTrunk> trunks = new LinkedHashMap<>();
+    private final BufferPool pool = new BufferPool(UNREAD_LENGTH_MAX);
     private final ClientConfig config;
     private final AeronLink link;
 
@@ -24,6 +29,8 @@ public final class Servers implements AutoCloseable {
     private final List<List<GatewayPlace>> gateways;
 
     private final List<Integer> memberCounts;
+
+    private record TrunkKey(StreamKind kind, int partition, int member) {}
 
     /** Connects to the media driver only when the first upstream needs it. */
     public Servers(final ClientConfig config) {
@@ -38,6 +45,7 @@ public final class Servers implements AutoCloseable {
 
     /** Returns the servers of a client with a login. */
     public Upstreams of(final Login login) {
+        final List<HelloScreen.Client> partitions = gateways.stream().map(any -> new HelloScreen.Client(login.principal().isNamed())).toList();
         return new Upstreams() {
             @Override
             public List<Integer> memberCounts() {
@@ -53,9 +61,8 @@ public final class Servers implements AutoCloseable {
                     return sequencerQueue.add(own -> new SequencerUpstream(link, config, login, own), listener);
                 }
                 final GatewayPlace gateway = gateways.get(partition).get(member);
-                return gatewayQueues
-                        .computeIfAbsent(gateway, any -> new ConnectQueue(true))
-                        .add(own -> new GatewayUpstream(link, gateway, kind, own), listener);
+                return trunks.computeIfAbsent(new TrunkKey(kind, partition, member), any -> new GatewayTrunk(link, gateway, kind, pool))
+                        .open(partitions.get(partition), listener);
             }
         };
     }
@@ -63,12 +70,20 @@ public final class Servers implements AutoCloseable {
     /** Must be called in each duty cycle, outside any upstream's method. Returns the work count. */
     public int poll() {
         thread.onQuiescent();
-        return link.poll();
+        int workCount = link.poll();
+        final long nowNs = System.nanoTime();
+        for (final GatewayTrunk trunk : trunks.values()) {
+            workCount += trunk.poll(nowNs);
+        }
+        return workCount;
     }
 
     /** Call it after all upstreams are closed. */
     @Override
     public void close() {
+        // Sends the closes of the streams.
+        poll();
+        trunks.values().forEach(GatewayTrunk::close);
         thread.exit(true);
         link.close();
     }

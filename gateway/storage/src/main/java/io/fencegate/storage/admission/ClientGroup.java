@@ -1,5 +1,6 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.storage.trunk.Trunk;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.storage.line.ClientChannel;
@@ -60,6 +61,11 @@ final class ClientGroup {
 
     /** Creates the session of a client that is connected and logged in, and hands it to its agent. */
     void admit(final PendingClient client, final long nowNs) {
+        if (Trunk.isTrunk(client.requests())) {
+            final Trunk trunk = new Trunk(client.requests(), client.responses(), client.logins(), limits);
+            handover.admit(ClientChannel.ofTrunk(client.requests(), client.responses(), trunk, client.readPosition()));
+            return;
+        }
         final Session session = new Session(limits, nowNs, client.prefix(), client.principal());
         final ClientChannel channel =
                 new ClientChannel(client.requests(), client.responses(), session, client.readPosition());

@@ -1,5 +1,7 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.storage.trunk.StreamLogins;
+import io.fencegate.storage.trunk.TrunkStream;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler;
@@ -21,40 +23,53 @@ import org.agrona.DirectBuffer;
 /**
  * Reads one client's login a message at a time, so that later requests remain for the agent that serves the client.
  *
- * <p>The admission agent's thread.
+ * <p>The admission agent's thread, or that of the agent that serves the client's trunk.
  */
-final class LoginAdapter implements ControlledFragmentHandler {
+final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Attempt {
     private static final int PART_OFFSET = WireLimits.HEADER_LENGTH + LoginEncodingDecoder.varDataEncodingOffset();
     private static final byte[] EMPTY = new byte[0];
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LoginContext logins;
-    private final FrameReader requests;
+    private final Runnable readOne;
     private final LoginAttempt attempt;
     private final LoginPublisher publisher;
 
     LoginAdapter(final LoginContext logins, final Image requests, final ExclusivePublication responses) {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
-        publisher = new LoginPublisher(responses);
-        this.requests = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
+        publisher = new LoginPublisher((message, length) -> responses.offer(message, 0, length));
+        final FrameReader reader = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
+        readOne = () -> reader.poll(1);
     }
 
-    /** Handles at most one message. Returns only a state whose response has been sent. */
-    LoginAttempt.State poll() {
+    LoginAdapter(final LoginContext logins, final TrunkStream stream) {
+        this.logins = logins;
+        attempt = new LoginAttempt(logins.credentials());
+        publisher = new LoginPublisher((message, length) -> stream.offer(message, 0, message, length));
+        readOne = () -> stream.poll(this, 1);
+    }
+
+    @Override
+    public boolean isSending() {
+        return publisher.isPending();
+    }
+
+    @Override
+    public LoginAttempt.State poll() {
         if (!publisher.flush()) {
             return LoginAttempt.State.AWAITED;
         }
         final LoginAttempt.State state = attempt.state();
         if (state == LoginAttempt.State.AWAITED || state == LoginAttempt.State.CHALLENGED) {
-            requests.poll(1);
+            readOne.run();
         }
         return state;
     }
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame) {
-        final boolean isWhole = (frame.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
+        final boolean isWhole = frame == null || (frame.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
         final int templateId = isWhole ? templateId(buffer, offset, length) : 0;
         switch (templateId) {
             case LoginDecoder.TEMPLATE_ID:
@@ -124,11 +139,13 @@ final class LoginAdapter implements ControlledFragmentHandler {
     }
 
     /** Returns the prefix of the names that the client may use after its login. */
-    NamePrefix prefix() {
+    @Override
+    public NamePrefix prefix() {
         return attempt.prefix();
     }
 
-    Principal principal() {
+    @Override
+    public Principal principal() {
         return attempt.principal();
     }
 }

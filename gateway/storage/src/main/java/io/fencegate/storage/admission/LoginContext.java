@@ -1,5 +1,8 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.storage.trunk.TrunkStream;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.storage.trunk.StreamLogins;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginHello;
@@ -9,9 +12,9 @@ import java.security.SecureRandom;
 /**
  * What all logins share: the credentials, the source of nonces, and the refusal counters.
  *
- * <p>The admission agent's thread.
+ * <p>Thread-safe, except for {@link #onNoRoom()}: the agent that serves a trunk logs in its streams.
  */
-public final class LoginContext {
+public final class LoginContext implements StreamLogins {
     private final SecureRandom random = new SecureRandom();
     private final Credentials credentials;
     private final GatewayCounters counters;
@@ -25,6 +28,16 @@ public final class LoginContext {
     /** Returns whether clients must log in, which does not change while a gateway runs. */
     boolean isRequired() {
         return !credentials.book().isEmpty();
+    }
+
+    @Override
+    public StreamLogins.Attempt start(final TrunkStream stream) {
+        return isRequired() ? new LoginAdapter(this, stream) : null;
+    }
+
+    @Override
+    public CredentialBook book() {
+        return credentials.book();
     }
 
     Credentials credentials() {
@@ -43,6 +56,6 @@ public final class LoginContext {
     }
 
     void onRefused(final Verdict verdict) {
-        counters.count(verdict);
+        counters.countLoginRefused(verdict);
     }
 }

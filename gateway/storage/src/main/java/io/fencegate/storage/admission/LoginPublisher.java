@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Encodes the responses to a login one at a time, and keeps each until it is sent.
  *
- * <p>The admission agent's thread.
+ * <p>Not thread-safe.
  */
 final class LoginPublisher {
     private static final int MESSAGE_LENGTH_MAX = 64;
@@ -21,7 +21,7 @@ final class LoginPublisher {
     private final PendingMessage pending;
     private final UnsafeBuffer message;
 
-    LoginPublisher(final ExclusivePublication responses) {
+    LoginPublisher(final PendingMessage.Output responses) {
         pending = new PendingMessage(responses, MESSAGE_LENGTH_MAX);
         message = pending.message();
     }
@@ -29,6 +29,10 @@ final class LoginPublisher {
     /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     boolean flush() {
         return pending.flush();
+    }
+
+    boolean isPending() {
+        return pending.isPending();
     }
 
     void putChallenge(final byte[] bytes) {

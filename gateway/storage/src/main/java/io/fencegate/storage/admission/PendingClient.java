@@ -1,5 +1,6 @@
 package io.fencegate.storage.admission;
 
+import io.fencegate.storage.trunk.Trunk;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
@@ -62,7 +63,7 @@ final class PendingClient {
             add();
         }
         if (state == State.CONNECTING && responses.isConnected()) {
-            login = logins.isRequired() ? new LoginAdapter(logins, requests, responses) : null;
+            login = logins.isRequired() && !Trunk.isTrunk(requests) ? new LoginAdapter(logins, requests, responses) : null;
             state = login == null ? State.ADMITTED : State.LOGGING_IN;
         }
         if (state == State.LOGGING_IN) {
@@ -116,6 +117,10 @@ final class PendingClient {
         } else {
             aeron.asyncRemovePublication(responsesRegistrationId);
         }
+    }
+
+    LoginContext logins() {
+        return logins;
     }
 
     ClientGroup group() {

@@ -57,6 +57,7 @@ public final class DutyCycle {
     private final Tally counters;
 
     private GatewayRules rules;
+    private int directCount;
     private int activeNext;
     private int idleNext;
     private int idlePollsIfMany;
@@ -103,10 +104,12 @@ public final class DutyCycle {
         rules.onTurn(timeNs, epochNs);
     }
 
-    /** Adds a connection that has a new session. */
+    /** Adds a connection that has a new session, or was parked. */
     public void admit(final SessionConnection connection) {
         connections.add(connection);
-        counters.sessions(connections.size());
+        if (!connection.session().isRelayed()) {
+            counters.sessions(++directCount);
+        }
     }
 
     /** Handles requests and sends responses. Returns the number of fragments read and responses sent. */
@@ -156,10 +159,12 @@ public final class DutyCycle {
             final SessionConnection connection = connections.get(activeNext);
             final int fragments = poll(connection);
             work += fragments;
-            if (fragments == 0 && isIdle(connection.session())) {
-                connections.markIdle(activeNext);
-            } else {
+            if (fragments > 0 || !isIdle(connection.session())) {
                 activeNext++;
+            } else if (connection.tryPark()) {
+                connections.remove(activeNext);
+            } else {
+                connections.markIdle(activeNext);
             }
         }
         emptyActivePolls += polls;
@@ -310,7 +315,9 @@ public final class DutyCycle {
         final SessionConnection connection = connections.get(index);
         connections.remove(index);
         rules.onEnd(connection.session(), reason);
-        counters.sessions(connections.size());
+        if (!connection.session().isRelayed()) {
+            counters.sessions(--directCount);
+        }
         if (reason == SessionEnd.ANSWERS_BLOCKED) {
             counters.countBlocked();
         }

@@ -74,7 +74,7 @@ final class RequestProcessor implements RequestHandler {
             refuseRequest(session, response, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
         } else if (session.answers().isFull()) {
             refuseRequest(session, response, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
-        } else if (!sessions.hasRoom()) {
+        } else if (!session.isRelayed() && !sessions.hasRoom()) {
             refuseRequest(session, response, Verdict.SESSION_LIMIT, correlationId, WireTemplates.HELLO);
             session.leave(SessionEnd.SESSION_LIMIT);
         } else {

@@ -21,6 +21,11 @@ public interface SessionConnection {
      */
     int poll(int limit, RequestFilter filter);
 
+    /** Asks an idle connection to leave the duty cycle. One that agrees has itself admitted again when it has work. */
+    default boolean tryPark() {
+        return false;
+    }
+
     /** Returns whether the request stream has closed. */
     boolean isClosed();
 

@@ -1,5 +1,7 @@
 package io.fencegate.storage.line;
 
+import io.aeron.CommonContext;
+import io.fencegate.storage.trunk.Trunk;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.fencegate.storage.session.Session;
@@ -15,6 +17,7 @@ public final class ClientChannel {
     private final ExclusivePublication responses;
     private final Session session;
     private final ReadPosition readPosition;
+    private Trunk trunk;
     private SessionEnd end;
     private volatile boolean isDisconnected;
 
@@ -28,6 +31,23 @@ public final class ClientChannel {
         this.responses = responses;
         this.session = session;
         this.readPosition = readPosition;
+    }
+
+    /** Creates the channel of a proxy's trunk, which has no session of its own. */
+    public static ClientChannel ofTrunk(final Image requests, final ExclusivePublication responses, final Trunk trunk, final ReadPosition readPosition) {
+        final ClientChannel channel = new ClientChannel(requests, responses, null, readPosition);
+        channel.trunk = trunk;
+        return channel;
+    }
+
+    /** Returns the trunk, or null for a direct client. */
+    public Trunk trunk() {
+        return trunk;
+    }
+
+    /** Returns {@link EventLoopAgent#IPC} or {@link EventLoopAgent#UDP}. */
+    int transport() {
+        return responses.channel().startsWith(CommonContext.IPC_CHANNEL) ? EventLoopAgent.IPC : EventLoopAgent.UDP;
     }
 
     public Image requests() {

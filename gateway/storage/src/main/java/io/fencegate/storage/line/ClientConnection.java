@@ -51,9 +51,7 @@ final class ClientConnection extends FrameReader implements SessionConnection {
         this.target = target;
         this.handover = handover;
         this.cycleClock = cycleClock;
-        transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL)
-                ? EventLoopAgent.IPC
-                : EventLoopAgent.UDP;
+        transport = channel.transport();
         pollAtNs = cycleClock.nanoTime();
     }
 

@@ -55,11 +55,13 @@ public final class EventLoopAgent implements Agent {
     private final EpochClock epochClock;
     private final RequestDecoder decoder;
     private final DutyCycle dutyCycle;
+    private final RelayedSessions relayed;
     private volatile boolean isDraining;
     private volatile boolean isDrained;
     private volatile boolean isServing;
     private volatile FenceUsage usage;
     private boolean isReclaiming;
+    private boolean welcomesClients;
     private boolean hadWork;
     private long nowNs;
     private long epochOffsetNs;
@@ -94,6 +96,7 @@ public final class EventLoopAgent implements Agent {
         nowNs = clock.nanoTime();
         dutyCycle = new DutyCycle(rules, counters, nowNs);
         decoder = new RequestDecoder(dutyCycle.requests());
+        relayed = new RelayedSessions(dutyCycle, decoder, target);
     }
 
     /**
@@ -143,6 +146,7 @@ public final class EventLoopAgent implements Agent {
 
     /** Ends all sessions without their pending responses, and refuses new ones. The event loop's thread. */
     public void standBy() {
+        relayed.resumeAll();
         dutyCycle.endSessions(SessionEnd.NOT_LEADER);
         switchTo(new RecoveringRules(new RefusalPublisher(target), counters));
         counters.state(LineState.STANDBY);
@@ -196,13 +200,16 @@ public final class EventLoopAgent implements Agent {
 
     @Override
     public void onClose() {
+        relayed.resumeAll();
         dutyCycle.close();
+        relayed.trunks().close();
         counters.state(LineState.CLOSED);
     }
 
     private void switchTo(final GatewayRules rules) {
         dutyCycle.setRules(rules, nowNs + epochOffsetNs);
         decoder.handler(rules.requests());
+        welcomesClients = !(rules instanceof RecoveringRules);
     }
 
     private void startCycle() {
@@ -216,7 +223,7 @@ public final class EventLoopAgent implements Agent {
     }
 
     private int serveClients() {
-        final int work = startServing() + admitClient() + dutyCycle.serve() + completeInquiry() + checkSessions();
+        final int work = startServing() + admitClient() + relayed.doWork(nowNs, welcomesClients) + dutyCycle.serve() + completeInquiry() + checkSessions();
         return work == 0 && hadWork && target.isIpc() ? dutyCycle.awaitLoneClient(LONE_POLLS) : work;
     }
 
@@ -264,7 +271,11 @@ public final class EventLoopAgent implements Agent {
         if (channel == null) {
             return 0;
         }
-        dutyCycle.admit(new ClientConnection(channel, decoder, target, handover, this::nowNs));
+        if (channel.trunk() == null) {
+            dutyCycle.admit(new ClientConnection(channel, decoder, target, handover, this::nowNs));
+        } else {
+            relayed.add(channel, handover, nowNs);
+        }
         return 1;
     }
 
@@ -275,6 +286,7 @@ public final class EventLoopAgent implements Agent {
         final long epochMs = epochClock.time();
         epochOffsetNs = epochMs * NANOS_PER_MILLI - nowNs;
         counters.heartbeat(epochMs);
+        counters.relayedSessions(relayed.trunks().streams(), relayed.trunks().streamsMax());
         if (usage != null) {
             counters.fences(usage, isReclaiming);
         }

@@ -109,7 +109,11 @@ public enum GatewayCounter {
     /** Connections for fetches. */
     READERS(5131, "readers", false, "connections for fetches"),
     /** The limit on {@link #READERS}, and on {@link #REPLAYS_FOLLOWING}. */
-    READERS_MAX(5132, "readersMax", false, "limit on connections for fetches, and on replays that follow");
+    READERS_MAX(5132, "readersMax", false, "limit on connections for fetches, and on replays that follow"),
+    /** Sessions of the proxies' Java clients, which {@link #SESSIONS} leaves out. */
+    SESSIONS_RELAYED(5133, "sessionsRelayed", false, "sessions of the proxies' Java clients"),
+    /** The limit on {@link #SESSIONS_RELAYED}, which follows the heap's size. */
+    SESSIONS_RELAYED_MAX(5134, "sessionsRelayedMax", false, "limit on sessions of the proxies' Java clients");
 
     static final long LONG_CYCLE_NS = 1_000_000;
 

@@ -187,6 +187,16 @@ public final class GatewayCounters implements CheckpointCounters, Tally, Journal
         set(GatewayCounter.NAME_BYTES_MAX, usage.nameBytesMax());
     }
 
+    void relayedSessions(final int count, final long countMax) {
+        set(GatewayCounter.SESSIONS_RELAYED, count);
+        set(GatewayCounter.SESSIONS_RELAYED_MAX, countMax);
+    }
+
+    /** Counts a refused login. Unlike {@link #count(Verdict)}, any thread may call it. */
+    public void countLoginRefused(final Verdict verdict) {
+        responses[verdict.code()].increment();
+    }
+
     void sessionsMax(final int count) {
         set(GatewayCounter.SESSIONS_MAX, count);
     }

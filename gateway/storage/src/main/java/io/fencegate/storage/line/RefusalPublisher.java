@@ -39,8 +39,7 @@ final class RefusalPublisher implements Outlet {
     }
 
     private Result openRefused(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (target.tryClaim(WireLimits.HEADER_LENGTH + OpenRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         openRefused
@@ -56,8 +55,7 @@ final class RefusalPublisher implements Outlet {
     }
 
     private Result writeRefused(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + WriteRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (target.tryClaim(WireLimits.HEADER_LENGTH + WriteRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         writeRefused
@@ -74,8 +72,7 @@ final class RefusalPublisher implements Outlet {
     }
 
     private Result requestRefused(final Answer response) {
-        final ExclusivePublication publication = target.publication();
-        if (publication.tryClaim(WireLimits.HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
+        if (target.tryClaim(WireLimits.HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         requestRefused

@@ -136,7 +136,7 @@ final class ResponsePublisher implements Outlet {
     }
 
     private Result lastRecord(final Session session, final Answer response, final long durablePosition) {
-        if (target.publication().availableWindow() <= 0) {
+        if (!target.hasRoom()) {
             // Reading and verifying a record in every cycle, without being able to send it, would slow all clients.
             olderRecords.dropClaims(session);
             return Result.BLOCKED;
@@ -178,8 +178,7 @@ final class ResponsePublisher implements Outlet {
                 ? encodeLastRecordWithOffset(response)
                 : encodeLastRecord(response);
         fixed.putInt(lengthOffset, payload.capacity(), LastRecordEncoder.BYTE_ORDER);
-        final ExclusivePublication publication = target.publication();
-        final long position = publication.offer(fixed, 0, lengthOffset + PAYLOAD_HEAD, payload, 0, payload.capacity());
+        final long position = target.offer(fixed, lengthOffset + PAYLOAD_HEAD, payload);
         target.sent(payload.capacity());
         return position < 0 ? Result.BLOCKED : Result.SENT;
     }
@@ -300,6 +299,6 @@ final class ResponsePublisher implements Outlet {
     }
 
     private boolean tryClaim(final int blockLength) {
-        return target.publication().tryClaim(WireLimits.HEADER_LENGTH + blockLength, claim) >= 0;
+        return target.tryClaim(WireLimits.HEADER_LENGTH + blockLength, claim) >= 0;
     }
 }

@@ -1,5 +1,8 @@
 package io.fencegate.storage.line;
 
+import io.fencegate.storage.trunk.TrunkStream;
+import org.agrona.DirectBuffer;
+import io.aeron.logbuffer.BufferClaim;
 import io.aeron.ExclusivePublication;
 
 /** The session to which the publishers are sending responses. Event loop only. */
@@ -8,6 +11,10 @@ final class ResponseTarget {
     static final int PAYLOAD_PER_CYCLE = 16 << 10;
 
     private ExclusivePublication publication;
+
+    /** Null if the client has a publication of its own. */
+    private TrunkStream stream;
+
     private int payloadSent;
     private int transports;
     private boolean isIpc;
@@ -15,6 +22,13 @@ final class ResponseTarget {
     /** Switches to another client's publication. */
     void select(final ExclusivePublication publication) {
         this.publication = publication;
+        stream = null;
+        payloadSent = 0;
+    }
+
+    /** Switches to a client behind a proxy. */
+    void select(final TrunkStream relayed) {
+        stream = relayed;
         payloadSent = 0;
     }
 
@@ -46,7 +60,17 @@ final class ResponseTarget {
         return payloadSent < PAYLOAD_PER_CYCLE;
     }
 
-    ExclusivePublication publication() {
-        return publication;
+    boolean hasRoom() {
+        return stream == null ? publication.availableWindow() > 0 : stream.hasRoom();
+    }
+
+    long tryClaim(final int length, final BufferClaim claim) {
+        return stream == null ? publication.tryClaim(length, claim) : stream.tryClaim(length, claim);
+    }
+
+    long offer(final DirectBuffer head, final int headLength, final DirectBuffer payload) {
+        return stream == null
+                ? publication.offer(head, 0, headLength, payload, 0, payload.capacity())
+                : stream.offer(head, headLength, payload, payload.capacity());
     }
 }

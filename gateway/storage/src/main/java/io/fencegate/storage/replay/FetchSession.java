@@ -44,6 +44,7 @@ final class FetchSession implements ReaderProtocol {
     private final ReaderConnection connection;
     private final ReadContext context;
     private final ReplaySource source;
+    private final Quota quota;
     private final boolean isAdmitted;
 
     /** No parked fetch expires earlier. */
@@ -59,7 +60,8 @@ final class FetchSession implements ReaderProtocol {
         this.connection = connection;
         this.context = context;
         source = context.source;
-        isAdmitted = context.fetchConnections.tryTake();
+        quota = connection.session().isRelayed() ? context.relayedFetchConnections : context.fetchConnections;
+        isAdmitted = quota.tryTake();
     }
 
     @Override
@@ -242,7 +244,7 @@ final class FetchSession implements ReaderProtocol {
         ready.forEach(PendingRead::release);
         ready.clear();
         if (isAdmitted) {
-            context.fetchConnections.release();
+            quota.release();
         }
     }
 }

@@ -24,6 +24,10 @@ final class ReadContext implements AutoCloseable {
     final ReplayPublisher replayPublisher = new ReplayPublisher(message);
     final ArrayDeque<Fetch> freeFetches = new ArrayDeque<>();
     final Quota parkedFetches = new Quota(PARKED_MAX);
+
+    /** Only counted, because the trunks limit their streams. */
+    final Quota relayedFetchConnections = new Quota(Integer.MAX_VALUE);
+
     final Quota boundedReplays;
     final Quota followingReplays;
     final Quota fetchConnections;

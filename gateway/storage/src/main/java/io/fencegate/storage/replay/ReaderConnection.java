@@ -1,5 +1,7 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.storage.trunk.TrunkStream;
+import io.fencegate.storage.line.Handover;
 import io.aeron.CommonContext;
 import io.aeron.Publication;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
@@ -30,6 +32,11 @@ final class ReaderConnection {
     private final RequestHeader request = new RequestHeader();
     private final ClientChannel channel;
     private final FrameReader requests;
+    private final ControlledFragmentHandler handler = this::onFrame;
+
+    /** Null unless the channel is a trunk. */
+    private final TrunkStream stream;
+
     private final long number;
     private final ReadContext context;
     private final List<ReaderConnection> active;
@@ -47,26 +54,29 @@ final class ReaderConnection {
     /**
      * Creates the connection of an admitted client.
      *
+     * @param stream the client's stream if the channel is a trunk, or else null
      * @param number its session number, positive
      * @param active the connections that are polled in every duty cycle
      */
     ReaderConnection(
             final ClientChannel channel,
+            final TrunkStream stream,
             final long number,
             final ReadContext context,
             final List<ReaderConnection> active) {
         this.channel = channel;
+        this.stream = stream;
         this.number = number;
         this.context = context;
         this.active = active;
         isIpc = CommonContext.IPC_CHANNEL.equals(channel.requests().sourceIdentity());
-        requests = FrameReader.of(channel.requests(), this::onFrame, () -> onRequest(request.wrap(null, 0, 0)));
+        requests = FrameReader.of(channel.requests(), handler, () -> onRequest(request.wrap(null, 0, 0)));
     }
 
     /** Runs one duty cycle, and returns the work count. */
     int doWork(final long cycleNs) {
         nowNs = cycleNs;
-        int work = protocol == null || protocol.hasRoom() ? requests.poll(REQUESTS_PER_CYCLE) : 0;
+        int work = protocol == null || protocol.hasRoom() ? pollRequests() : 0;
         if (protocol != null) {
             work += protocol.doWork(cycleNs);
         }
@@ -76,8 +86,12 @@ final class ReaderConnection {
         return work;
     }
 
+    private int pollRequests() {
+        return stream == null ? requests.poll(REQUESTS_PER_CYCLE) : stream.poll(handler, REQUESTS_PER_CYCLE);
+    }
+
     private Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
+        final boolean isWhole = stream != null || (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
         onRequest(request.wrap(buffer, offset, isWhole ? length : 0));
         return Action.CONTINUE;
     }
@@ -114,14 +128,15 @@ final class ReaderConnection {
 
     /** Returns whether a response can be sent. If not, the time until the client is disconnected runs. */
     boolean hasRoom() {
-        return noteRoom(channel.answers().availableWindow() > 0);
+        return noteRoom(stream == null ? channel.answers().availableWindow() > 0 : stream.hasRoom());
     }
 
     /** Sends the message in the shared buffer. Returns false under back pressure. */
     boolean trySend(final int bodyLength) {
+        final int length = WireLimits.HEADER_LENGTH + bodyLength;
         long result;
         do {
-            result = channel.answers().offer(context.message, 0, WireLimits.HEADER_LENGTH + bodyLength);
+            result = stream == null ? channel.answers().offer(context.message, 0, length) : stream.offer(context.message, 0, context.message, length);
             if (result == Publication.ADMIN_ACTION && !isIpc) {
                 // The padding at the end of a term is a datagram too.
                 context.wakeUps.onUdpSent(1);
@@ -147,7 +162,7 @@ final class ReaderConnection {
 
     /** The client has a fetch that may wait, so it may sleep. An IPC client has set up its doorbell before. */
     void onLongPoll() {
-        if (isIpc && follower == null) {
+        if (isIpc && stream == null && follower == null) {
             follower = new DoorbellRinger(doorbell());
             follower.connect();
         }
@@ -158,7 +173,7 @@ final class ReaderConnection {
     }
 
     private boolean noteRoom(final boolean hasRoom) {
-        final long read = hasRoom ? readPosition : channel.read().get();
+        final long read = hasRoom ? readPosition : currentReadPosition();
         if (hasRoom || read > readPosition) {
             // A slow client is not disconnected while it reads.
             readPosition = read;
@@ -170,21 +185,26 @@ final class ReaderConnection {
         return hasRoom;
     }
 
+    private long currentReadPosition() {
+        return stream == null ? channel.read().get() : stream.readPosition();
+    }
+
     /** Returns why the session must end now, or null. */
     SessionEnd endDue(final long cycleNs) {
         if (channel.answers().isConnected()) {
             // A waiting client sends nothing, so its connection counts as a keep-alive.
             session().heard(cycleNs);
         }
-        return channel.isClosed() ? SessionEnd.CLIENT_GONE : session().endDue(cycleNs);
+        final boolean isClosed = stream == null ? channel.isClosed() : stream.isClosed();
+        return isClosed ? SessionEnd.CLIENT_GONE : session().endDue(cycleNs);
     }
 
     Session session() {
-        return channel.session();
+        return stream == null ? channel.session() : stream.session();
     }
 
-    /** Releases what the client holds, and returns the channel to be given back. */
-    ClientChannel close() {
+    /** Releases what the client holds, and gives back its channel or ends its stream. */
+    void close(final Handover handover, final SessionEnd reason) {
         if (protocol != null) {
             protocol.close();
         }
@@ -193,6 +213,10 @@ final class ReaderConnection {
             // A client that was killed has left its files.
             doorbell().delete();
         }
-        return channel;
+        if (stream == null) {
+            handover.giveBack(channel, reason);
+        } else {
+            stream.end();
+        }
     }
 }

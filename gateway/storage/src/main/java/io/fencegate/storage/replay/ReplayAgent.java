@@ -1,5 +1,8 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.storage.trunk.TrunkStream;
+import io.fencegate.storage.trunk.Trunk;
+import io.fencegate.storage.trunk.Trunks;
 import io.fencegate.journal.disk.Background;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.GatewayCounters;
@@ -42,6 +45,7 @@ public final class ReplayAgent implements Agent {
 
     private final ArrayList<ReaderConnection> connections = new ArrayList<>();
     private final ArrayList<ReaderConnection> active = new ArrayList<>();
+    private final Trunks trunks = new Trunks();
     private final Consumer<RuntimeException> onFailure;
     private final ReplaySource source;
     private final ReadContext context;
@@ -107,7 +111,7 @@ public final class ReplayAgent implements Agent {
         }
         nowNs = clock.nanoTime();
         final int work = readOlder()
-                + admitClient()
+                + admitClient() + trunks.doWork(nowNs, source.isServing())
                 + source.doWork(nowNs, !connections.isEmpty())
                 + serveActive()
                 + sweep()
@@ -128,6 +132,7 @@ public final class ReplayAgent implements Agent {
         while (!connections.isEmpty()) {
             end(connections.size() - 1, SessionEnd.GATEWAY_CLOSED);
         }
+        trunks.close();
         publishCounts();
         CloseHelper.closeAll(source, context);
     }
@@ -141,10 +146,38 @@ public final class ReplayAgent implements Agent {
         if (channel == null) {
             return 0;
         }
-        final ReaderConnection connection = new ReaderConnection(channel, ++admitted, context, active);
+        if (channel.trunk() == null) {
+            add(channel, null);
+        } else {
+            trunks.add(channel.trunk(), ownerOf(channel), nowNs);
+        }
+        return 1;
+    }
+
+    private Trunk.Owner ownerOf(final ClientChannel channel) {
+        return new Trunk.Owner() {
+            @Override
+            public void onSession(final TrunkStream stream) {
+                stream.onChange(add(channel, stream)::activate);
+            }
+
+            @Override
+            public void onSent() {
+                context.wakeUps.onUdpSent(1);
+            }
+
+            @Override
+            public void onEnd(final SessionEnd reason) {
+                handover.giveBack(channel, reason);
+            }
+        };
+    }
+
+    private ReaderConnection add(final ClientChannel channel, final TrunkStream stream) {
+        final ReaderConnection connection = new ReaderConnection(channel, stream, ++admitted, context, active);
         connections.add(connection);
         connection.activate();
-        return 1;
+        return connection;
     }
 
     private int serveActive() {
@@ -198,15 +231,16 @@ public final class ReplayAgent implements Agent {
         final ReaderConnection connection = connections.get(index);
         ArrayListUtil.fastUnorderedRemove(connections, index);
         active.remove(connection);
-        handover.giveBack(connection.close(), reason);
+        connection.close(handover, reason);
     }
 
     /** Stores only changes, because the event loop reads these cache lines. */
     private void publishCounts() {
-        if (hasClients == connections.isEmpty()) {
-            hasClients = !connections.isEmpty();
+        final boolean isAnyConnected = !connections.isEmpty() || !trunks.isEmpty();
+        if (hasClients != isAnyConnected) {
+            hasClients = isAnyConnected;
         }
-        final int count = connections.size() - context.fetchConnections.used();
+        final int count = connections.size() - context.fetchConnections.used() - context.relayedFetchConnections.used();
         if (count != replays) {
             replays = count;
             context.counters.replays(count);

@@ -4,11 +4,13 @@ package io.fencegate.storage.session;
  * The pending responses of one session. They are sent in request order, each once what it reports is durable. One extra
  * slot holds the {@code OVERLOADED} refusal; while that is taken too, the session is not read.
  *
- * <p>All slots are allocated at the start. Event loop only.
+ * <p>A direct session's slots are allocated at the start, and a relayed one's when it first needs them. Event loop only.
  */
 public final class ResponseQueue {
-    private final Answer[] slots;
+    private static final int SLOTS_MIN = 4;
+
     private final int capacity;
+    private Answer[] slots = {};
     private int head;
     private int count;
     private boolean isBlocked;
@@ -17,14 +19,34 @@ public final class ResponseQueue {
 
     /** Creates a queue for {@code capacity} pending responses, which must be positive. */
     public ResponseQueue(final int capacity) {
+        this(capacity, false);
+    }
+
+    ResponseQueue(final int capacity, final boolean startsSmall) {
         if (capacity < 1) {
             throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
         }
         this.capacity = capacity;
-        slots = new Answer[capacity + 1];
-        for (int i = 0; i < slots.length; i++) {
-            slots[i] = new Answer();
+        resize(startsSmall ? SLOTS_MIN : capacity + 1);
+    }
+
+    private void resize(final int length) {
+        final Answer[] resized = new Answer[Math.min(length, capacity + 1)];
+        for (int i = 0; i < resized.length; i++) {
+            resized[i] = i < slots.length ? slots[at(i)] : new Answer();
         }
+        slots = resized;
+        head = 0;
+    }
+
+    /** Returns whether it has more slots than a relayed session starts with. */
+    public boolean hasGrown() {
+        return slots.length > SLOTS_MIN;
+    }
+
+    /** Gives up the slots that are not in use. */
+    public void shrink() {
+        resize(Math.max(count, SLOTS_MIN));
     }
 
     /** Returns whether any slot is free, including the extra one. If not, no request may be read. */
@@ -49,6 +71,9 @@ public final class ResponseQueue {
     public Answer reserve() {
         if (!hasRoom()) {
             throw new IllegalStateException("the response queue is full: count=" + count + " capacity=" + capacity);
+        }
+        if (count == slots.length) {
+            resize(2 * count);
         }
         return slots[at(count)];
     }

@@ -17,6 +17,7 @@ public final class Session {
     private final NamePrefix prefix;
     private final SessionIdentity identity;
     private final ResponseQueue responses;
+    private final boolean isRelayed;
     private final PendingWrite pendingWrite = new PendingWrite();
     private final BatchProgress batch = new BatchProgress();
     private SessionState state = SessionState.HELLO_AWAITED;
@@ -48,12 +49,27 @@ public final class Session {
      * @param principal its login principal, or {@link Principal#ANONYMOUS}
      */
     public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
+        this(limits, nowNs, prefix, principal, false);
+    }
+
+    private Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal, final boolean isRelayed) {
+        this.isRelayed = isRelayed;
         this.limits = limits;
         identity = new SessionIdentity(principal);
         this.prefix = prefix;
-        responses = new ResponseQueue(limits.answersPendingMax());
+        responses = new ResponseQueue(limits.answersPendingMax(), isRelayed);
         helloAwaitedNs = nowNs;
         activityNs = nowNs;
+    }
+
+    /** Creates the session of a proxy's client. It does not count against the session limit, and starts small. */
+    public static Session relayed(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
+        return new Session(limits, nowNs, prefix, principal, true);
+    }
+
+    /** Returns whether the client is connected through a trunk. */
+    public boolean isRelayed() {
+        return isRelayed;
     }
 
     /** Establishes the session after its hello, under a number that no other session has had. */

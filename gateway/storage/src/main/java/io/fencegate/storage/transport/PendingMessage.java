@@ -1,5 +1,6 @@
 package io.fencegate.storage.transport;
 
+import org.agrona.DirectBuffer;
 import io.aeron.ExclusivePublication;
 import io.fencegate.codecs.WireLimits;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -11,11 +12,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class PendingMessage {
     private final UnsafeBuffer message;
-    private final ExclusivePublication publication;
+    private final Output publication;
     private int length;
 
+    /** Sends the start of a buffer, with the result of an Aeron offer. */
+    @FunctionalInterface
+    public interface Output {
+        long offer(DirectBuffer message, int length);
+    }
+
     /** Allocates room for a message of {@code lengthMax} bytes, including its header. */
-    public PendingMessage(final ExclusivePublication publication, final int lengthMax) {
+    public PendingMessage(final Output publication, final int lengthMax) {
         this.publication = publication;
         message = new UnsafeBuffer(new byte[lengthMax]);
     }
@@ -33,9 +40,13 @@ public final class PendingMessage {
         length = WireLimits.HEADER_LENGTH + bodyLength;
     }
 
+    public boolean isPending() {
+        return length > 0;
+    }
+
     /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     public boolean flush() {
-        if (length > 0 && publication.offer(message, 0, length) < 0) {
+        if (length > 0 && publication.offer(message, length) < 0) {
             return false;
         }
         length = 0;

@@ -1,5 +1,6 @@
 package io.fencegate.storage.session;
 
+import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +24,27 @@ class ResponseQueueTest {
         sent.add(answer.sequence());
         return Outlet.Result.SENT;
     };
+
+    @Test
+    void aSmallQueueKeepsItsOrderWhileItGrowsAndShrinks() {
+        final ResponseQueue small = new ResponseQueue(256, true);
+        final List<Long> sequences = new ArrayList<>();
+        final Outlet sink = (any, response, durable) -> {
+            sequences.add(response.sequence());
+            return Outlet.Result.SENT;
+        };
+        for (long sequence = 1; sequence <= 300; sequence++) {
+            small.reserve().writeAccepted(Verdict.ACCEPTED, 0, 1, sequence, sequence);
+            small.add();
+            small.release(null, sequence / 3, 0, sink);
+        }
+        small.shrink();
+        assertTrue(small.hasGrown());
+        small.release(null, 300, 0, sink);
+        small.shrink();
+        assertFalse(small.hasGrown());
+        assertEquals(LongStream.rangeClosed(1, 300).boxed().toList(), sequences);
+    }
 
     @Test
     void anAnswerWaitsUntilItsRecordIsDurable() {

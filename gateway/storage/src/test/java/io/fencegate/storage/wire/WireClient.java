@@ -1,5 +1,8 @@
 package io.fencegate.storage.wire;
 
+import org.agrona.DirectBuffer;
+import java.util.ArrayList;
+import io.aeron.logbuffer.Header;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -47,13 +50,19 @@ final class WireClient implements AutoCloseable {
     private final PayloadCrc crc = new PayloadCrc();
     private final Deque<Reply> replies = new ArrayDeque<>();
     private final FragmentHandler assembler =
-            new FragmentAssembler((b, offset, length, h) -> replies.add(Reply.decode(b, offset)));
+            new FragmentAssembler(this::onMessage);
     private final IdleStrategy idle = WireFixture.idle();
     private long correlationId;
     private int lengthLast;
 
     /** The flags of the records that are appended next. */
     int recordFlags;
+
+    /** In a trunk, the tag of what is sent next, and of the only replies that are read. */
+    long tag;
+
+    /** The tags of the frames that have arrived with another tag. */
+    final List<Long> otherTags = new ArrayList<>();
 
     WireClient(
             final Aeron aeron,
@@ -90,6 +99,14 @@ final class WireClient implements AutoCloseable {
                 "aeron:udp?control-mode=response|control=" + answers,
                 streamId,
                 clientId);
+    }
+
+    private void onMessage(final DirectBuffer message, final int offset, final int length, final Header frame) {
+        if (frame.reservedValue() == tag) {
+            replies.add(Reply.decode(message, offset));
+        } else {
+            otherTags.add(frame.reservedValue());
+        }
     }
 
     Reply hello() {
@@ -363,7 +380,7 @@ final class WireClient implements AutoCloseable {
     }
 
     boolean trySend(final int length) {
-        final long position = requests.offer(buffer, 0, length);
+        final long position = requests.offer(buffer, 0, length, (term, offset, frameLength) -> tag);
         if (position == Publication.CLOSED || position == Publication.MAX_POSITION_EXCEEDED) {
             throw new AssertionError("position=" + position);
         }
