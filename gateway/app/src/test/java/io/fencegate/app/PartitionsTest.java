@@ -125,6 +125,7 @@ class PartitionsTest {
     }
 
     @Test
+    @Tag("full")
     void aStoppedPartitionDelaysNoOther() throws Exception {
         final int port = PortFinder.inARow("localhost", 4);
         final String key = directory.resolve("first").resolve("seal.key").toString();

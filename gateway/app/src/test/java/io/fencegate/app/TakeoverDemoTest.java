@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class TakeoverDemoTest {
     @Test
+    @Tag("full")
     void theStandbyContinuesAndThePausedLeaderIsRefused(@TempDir final Path directory) throws Exception {
         try (Spawned demo = Spawned.start(directory, "demo", "--takeover")) {
             final List<String> lines = new ArrayList<>();

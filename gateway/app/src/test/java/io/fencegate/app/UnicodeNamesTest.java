@@ -67,6 +67,7 @@ class UnicodeNamesTest {
     }
 
     @Test
+    @Tag("full")
     void aNameThatIsNotUtf8IsRefused() throws Exception {
         final List<String> appendingLatin1 = List.of("sh", "-c", "exec \"$@\" \"$(printf 'caf\\351')\"", "sh");
         try (Spawned read = Spawned.startUnder(

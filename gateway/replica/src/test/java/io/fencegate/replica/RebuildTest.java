@@ -270,6 +270,7 @@ class RebuildTest {
     }
 
     @Test
+    @Tag("full")
     void theLogIsPurgedWhileAMemberIsDownAndThatMemberCatchesUpLater() {
         final int member = stopCurrentFollower();
         final long missed = cluster.member(cluster.leader()).log().end() + LOG_BUDGET;

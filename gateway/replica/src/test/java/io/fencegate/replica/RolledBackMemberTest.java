@@ -25,6 +25,7 @@ class RolledBackMemberTest {
     private static final int WRITES = 3;
 
     @Test
+    @Tag("full")
     void aMarkedMemberReseedsAndAMarkedMajorityKeepsItsFiles(@TempDir final Path root) throws IOException {
         try (GatewayTestCluster cluster = new GatewayTestCluster(root, UnaryOperator.identity())) {
             final Path other = Files.createDirectories(cluster.directory(1)).resolve("check-in");

@@ -26,6 +26,7 @@ class SessionTest {
     private Path directory;
 
     @Test
+    @Tag("full")
     void thePageShowsWhatHappens() throws Exception {
         final Page page = new Page(Files.readString(PAGE));
         final List<Step> now = new ArrayList<>();

@@ -54,6 +54,7 @@ class FencedFileStoreTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void aHolderThatIsStoppedAtAnyStepChangesNothingAfterItsSuccessorHasRead(final Step step) throws Exception {
         put("report", 1, "first");
         final Process holder = startHolder(step);

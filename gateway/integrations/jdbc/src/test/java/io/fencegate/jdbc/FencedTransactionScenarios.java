@@ -85,6 +85,7 @@ abstract class FencedTransactionScenarios {
                 Connection.TRANSACTION_REPEATABLE_READ,
                 SERIALIZABLE
             })
+    @Tag("full")
     void aHolderThatIsPausedAtAnyStepLosesNoUpdateAndBlocksNobody(final int level) throws Exception {
         final AtomicInteger steps = new AtomicInteger();
         increment(pausing(level, steps, () -> null), acquire(oldGate, newCounter()));

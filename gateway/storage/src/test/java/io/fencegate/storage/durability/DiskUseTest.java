@@ -70,6 +70,7 @@ class DiskUseTest implements CheckpointCounters, IndexListener {
     /** Each log is written half as often as the one before, so the slow ones outlive their segments. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void neitherBytesNorFilesAccumulate(final boolean isMember) throws IOException {
         start(isMember);
         for (int round = 1; round <= 4 * ROUNDS_PER_LIMIT; round++) {

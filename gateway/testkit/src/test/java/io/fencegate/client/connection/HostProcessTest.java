@@ -71,6 +71,7 @@ class HostProcessTest {
     }
 
     @Test
+    @Tag("full")
     void anElectionOutlivesAFullHeap(final EmbeddedFencegate kit) throws Exception {
         run(FullHeap.class, kit.udpUrl() + "&ttl=2s", "-Xmx32m");
     }

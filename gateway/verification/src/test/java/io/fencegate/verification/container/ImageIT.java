@@ -80,6 +80,7 @@ final class ImageIT {
     }
 
     @Test
+    @Tag("full")
     void aClientOfAnyUserReadsItsSecretAndNeedsNoWritableDirectory() throws Exception {
         final Path secret = Files.createDirectory(directory.resolve("secret"));
         final Path login = Files.writeString(secret.resolve("app.login"), "app:a long enough secret\n");

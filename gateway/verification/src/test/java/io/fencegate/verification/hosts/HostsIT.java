@@ -26,7 +26,7 @@ class HostsIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void aClusterFromTheManualLosesAHostAndNoWrite() {
-        run("--only=death,restarts,no-quorum");
+        run(TestForm.IS_FULL ? "--only=death,restarts,no-quorum" : "--only=death");
     }
 
     @Test
