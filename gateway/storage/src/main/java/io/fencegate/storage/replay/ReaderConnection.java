@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.fencegate.storage.trunk.TrunkStream;
 import io.fencegate.storage.line.Handover;
 import io.aeron.CommonContext;

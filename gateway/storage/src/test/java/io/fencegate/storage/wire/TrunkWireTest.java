@@ -1,5 +1,6 @@
 package io.fencegate.storage.wire;
 
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.api.Test;
 import org.agrona.CloseHelper;
