@@ -29,15 +29,9 @@ final class ConnectQueue {
 
     private final List<Queued> connecting = new ArrayList<>();
     private final Deque<Queued> waiting = new ArrayDeque<>();
-    private final boolean awaitsResponse;
     private long turns;
 
-    /** With {@code awaitsResponse}, an upstream counts as connecting until its first message. */
-    ConnectQueue(final boolean awaitsResponse) {
-        this.awaitsResponse = awaitsResponse;
-    }
-
-    /** Returns an upstream that is created when its turn has come. */
+    /** Returns an upstream that is created when its turn has come, and keeps the turn until its first message. */
     Upstream add(final Function<Upstream.Listener, Upstream> factory, final Upstream.Listener listener) {
         final Queued queued = new Queued(factory, listener);
         waiting.push(queued);
@@ -98,9 +92,6 @@ final class ConnectQueue {
 
         @Override
         public void onConnected(final int messageLengthMax) {
-            if (!awaitsResponse) {
-                connecting.remove(this);
-            }
             listener.onConnected(messageLengthMax);
         }
 

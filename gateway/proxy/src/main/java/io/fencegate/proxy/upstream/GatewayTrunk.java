@@ -39,7 +39,7 @@ final class GatewayTrunk implements AutoCloseable {
     private final Set<TrunkUpstream> awaitingLeader = new LinkedHashSet<>();
     private final Set<TrunkUpstream> awaitingRoom = new LinkedHashSet<>();
     private final Queue<Long> closesDue = new ArrayDeque<>();
-    private final ConnectQueue separate = new ConnectQueue(true);
+    private final ConnectQueue separate = new ConnectQueue();
     private final Supplier<Aeron> driver;
     private final GatewayPlace gateway;
     private final StreamKind kind;

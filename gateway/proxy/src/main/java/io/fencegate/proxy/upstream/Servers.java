@@ -13,16 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The servers in a proxy's settings, and the Aeron client that all upstreams share. Only the event loop uses it. */
+/** The gateways in a proxy's settings, and the Aeron client that all upstreams share. Only the event loop uses it. */
 public final class Servers implements AutoCloseable {
     /** The bytes of responses that all clients together may leave unread in the trunks. */
     private static final long UNREAD_LENGTH_MAX = 64L << 20;
 
     private final ClientThread thread = new ClientThread();
-    private final ConnectQueue sequencerQueue = new ConnectQueue(false);
     private final Map<TrunkKey, GatewayTrunk> trunks = new LinkedHashMap<>();
     private final BufferPool pool = new BufferPool(UNREAD_LENGTH_MAX);
-    private final ClientConfig config;
     private final AeronLink link;
 
     /** The members of each partition, without credentials, because a client logs in to a gateway by itself. */
@@ -34,7 +32,6 @@ public final class Servers implements AutoCloseable {
 
     /** Connects to the media driver only when the first upstream needs it. */
     public Servers(final ClientConfig config) {
-        this.config = config;
         link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
         gateways = GatewayPlace.partitions(config.gatewayChannel()).stream()
                 .map(GatewayPlace::of)
@@ -43,7 +40,7 @@ public final class Servers implements AutoCloseable {
         memberCounts = gateways.stream().map(List::size).toList();
     }
 
-    /** Returns the servers of a client with a login. */
+    /** Returns the gateways of a client with a login. */
     public Upstreams of(final Login login) {
         final List<HelloScreen.Client> partitions = gateways.stream().map(any -> new HelloScreen.Client(login.principal().isNamed())).toList();
         return new Upstreams() {
@@ -57,9 +54,6 @@ public final class Servers implements AutoCloseable {
                     final StreamKind kind, final int partition, final int member, final Upstream.Listener listener) {
                 // It stays entered, and each duty cycle reports that it is between two uses of Aeron's buffers.
                 thread.enter();
-                if (kind == StreamKind.SEQUENCER) {
-                    return sequencerQueue.add(own -> new SequencerUpstream(link, config, login, own), listener);
-                }
                 final GatewayPlace gateway = gateways.get(partition).get(member);
                 return trunks.computeIfAbsent(new TrunkKey(kind, partition, member), any -> new GatewayTrunk(link, gateway, kind, pool))
                         .open(partitions.get(partition), listener);

@@ -20,17 +20,17 @@ class ConnectQueueTest {
 
     @Test
     void theLatestOrEveryFourthTimeTheOldestStartsWhenOneHasConnectedOrIsLate() {
-        fill(new ConnectQueue(false));
+        fill(new ConnectQueue());
         assertEquals(List.of(0, 17, 18, 19), startedAt(0));
 
-        started.get(0).onConnected(1);
+        started.get(0).onMessage(null, 0, 0);
         assertEquals(List.of(16), startedAt(ConnectQueue.TURN_NS));
         assertEquals(List.of(1, 14, 15), startedAt(ConnectQueue.TURN_NS + 1));
     }
 
     @Test
     void aConnectionToAGatewayMakesRoomOnlyWithItsFirstResponse() {
-        fill(new ConnectQueue(true));
+        fill(new ConnectQueue());
         startedAt(0);
 
         started.get(0).onConnected(1);
@@ -41,7 +41,7 @@ class ConnectQueueTest {
 
     @Test
     void anAbandonedAttemptKeepsItsTurnForAWhileAndAnAbandonedWaitGetsNone() {
-        fill(new ConnectQueue(true));
+        fill(new ConnectQueue());
         startedAt(0);
 
         upstreams.remove(19).close();
