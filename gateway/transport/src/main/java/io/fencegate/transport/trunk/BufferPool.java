@@ -1,10 +1,11 @@
 package io.fencegate.transport.trunk;
 
-import java.util.ArrayList;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+
 /**
  * Lends buffers to streams while they have unread messages, so that an idle stream has none. Not thread-safe; allocates
  * only when more is lent than before.

@@ -2,6 +2,7 @@ package io.fencegate.transport.trunk;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
 /**
  * One end of a trunk's stream: the messages that it has received and not consumed, and the credit in both directions. A
  * message counts as its length plus four bytes. Not thread-safe.

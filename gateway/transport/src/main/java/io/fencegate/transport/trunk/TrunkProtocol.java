@@ -2,6 +2,7 @@ package io.fencegate.transport.trunk;
 
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+
 /**
  * The constants of a trunk. The reserved value in each Aeron frame's header is its tag: a stream ID, shifted left by 8
  * bits, and a type. The body of every type but {@link #MESSAGE} is one little-endian int32.

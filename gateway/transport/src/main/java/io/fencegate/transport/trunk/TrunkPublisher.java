@@ -1,10 +1,11 @@
 package io.fencegate.transport.trunk;
 
+import io.aeron.ExclusivePublication;
+import io.aeron.ReservedValueSupplier;
+import io.aeron.logbuffer.BufferClaim;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
-import io.aeron.ExclusivePublication;
-import io.aeron.logbuffer.BufferClaim;
-import io.aeron.ReservedValueSupplier;
+
 /** Tags and publishes a trunk's frames. Results are those of an Aeron offer. Not thread-safe; does not allocate. */
 public final class TrunkPublisher {
     private final BufferClaim control = new BufferClaim();

@@ -1,13 +1,15 @@
 package io.fencegate.transport.trunk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.Queue;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
 class StreamWindowTest {
     private final BufferPool pool = new BufferPool(1);
     private final StreamWindow sender = new StreamWindow(pool);
