@@ -131,8 +131,9 @@ final class Multiplexer {
         if (!isConnected) {
             return 0;
         }
+        final int window = detacher.isSupported() ? SendQueue.WINDOW : SendQueue.SMALL_WINDOW;
         int count = detacher.send(outlet, nowNs);
-        for (Request next = queue.peek(); next != null && trySend(next); next = queue.peek()) {
+        for (Request next = queue.peek(window); next != null && trySend(next); next = queue.peek(window)) {
             queue.onSent(next, nowNs);
             count++;
         }

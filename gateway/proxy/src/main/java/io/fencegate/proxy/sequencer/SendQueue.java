@@ -11,6 +11,9 @@ final class SendQueue {
     /** The limit on a session's commands in flight. */
     static final int WINDOW = 512;
 
+    /** That limit below feature level 7, where the leader drops the responses that its publication has no room for. */
+    static final int SMALL_WINDOW = 160;
+
     /** The limit for one stream. It is below the 256 responses that the sequencer caches for a client. */
     static final int STREAM_WINDOW = 128;
 
@@ -38,10 +41,10 @@ final class SendQueue {
     }
 
     /** Returns the request to send now, or null. */
-    Request peek() {
+    Request peek(final int window) {
         final boolean isOthersTurn = !others.isEmpty() && (renewing.isEmpty() || turns % TURNS_PER_ROUND == 0);
         final Set<ClientStream> streams = isOthersTurn ? others : renewing;
-        return streams.isEmpty() || inFlight.size() >= WINDOW
+        return streams.isEmpty() || inFlight.size() >= window
                 ? null
                 : streams.iterator().next().unsent.iterator().next();
     }

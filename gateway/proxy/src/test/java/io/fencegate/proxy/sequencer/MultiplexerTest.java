@@ -282,6 +282,13 @@ class MultiplexerTest {
     }
 
     @Test
+    void belowLevel7TheWindowIsSmall() {
+        refuse(0, detachRequestId, LeaseVerdict.MALFORMED);
+        LongStream.range(100, 108).forEach(id -> burst(id, 100));
+        assertEquals(SendQueue.SMALL_WINDOW, takeSent().size());
+    }
+
+    @Test
     void belowLevel7ANewSessionDetachesADeadWaiter() {
         openWaiter(7, 1).upstream.close();
         expectSent("Detach 7");

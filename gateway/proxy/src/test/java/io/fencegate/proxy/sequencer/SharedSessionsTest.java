@@ -61,7 +61,16 @@ class SharedSessionsTest {
         for (int i = 0; i < clients.size(); i++) {
             clients.get(i).acquire(1, "many-" + i, 0);
         }
-        clients.forEach(client -> await(client, "Granted"));
+        for (int i = 0; i < clients.size(); i++) {
+            final StreamClient client = clients.get(i);
+            final String name = "many-" + i;
+            Await.until(() -> {
+                // A new cluster may drop a response before it has reached feature level 7.
+                client.acquire(1, name, 0);
+                sessions.poll(System.nanoTime());
+                return client.take().contains("Granted");
+            });
+        }
         assertEquals(
                 clients.size(),
                 clients.stream().map(client -> client.token).distinct().count());
