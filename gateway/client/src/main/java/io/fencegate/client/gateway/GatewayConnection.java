@@ -1,6 +1,5 @@
 package io.fencegate.client.gateway;
 
-import io.fencegate.client.relay.StreamKind;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -11,6 +10,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.client.link.ConductorIdleStrategy;
 import io.fencegate.client.link.ResponseSignal;
+import io.fencegate.client.relay.StreamKind;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.DriverAccess;
@@ -92,8 +92,15 @@ public final class GatewayConnection implements SessionChannel, AutoCloseable {
     }
 
     /** Starts to add the streams of a proxy's trunk, which carries its clients' connections of one kind. */
-    public static GatewayConnection ofTrunk(final Aeron aeron, final GatewayPlace gateway, final StreamKind kind, final FragmentHandler handler, final Consumer<String> onLost) {
-        return kind == StreamKind.WRITES ? ofSession(aeron, gateway.asTrunk(), handler, onLost) : ofReplay(aeron, gateway.asTrunk(), handler, onLost);
+    public static GatewayConnection ofTrunk(
+            final Aeron aeron,
+            final GatewayPlace gateway,
+            final StreamKind kind,
+            final FragmentHandler handler,
+            final Consumer<String> onLost) {
+        return kind == StreamKind.WRITES
+                ? ofSession(aeron, gateway.asTrunk(), handler, onLost)
+                : ofReplay(aeron, gateway.asTrunk(), handler, onLost);
     }
 
     /** Returns whether the media driver has added both streams. If it refuses one, the connection is lost. */

@@ -1,6 +1,5 @@
 package io.fencegate.client.gateway;
 
-import io.fencegate.transport.trunk.TrunkProtocol;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
@@ -9,6 +8,7 @@ import io.fencegate.client.relay.RelayLink;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginPlace;
+import io.fencegate.transport.trunk.TrunkProtocol;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,24 +1,25 @@
 package io.fencegate.proxy.upstream;
 
-import io.aeron.logbuffer.Header;
-import org.agrona.DirectBuffer;
-import io.fencegate.proxy.backend.Upstream;
-import java.util.function.Supplier;
-import java.util.Set;
-import org.agrona.collections.Long2ObjectHashMap;
-import io.fencegate.transport.trunk.TrunkProtocol;
 import io.aeron.Aeron;
-import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
-import java.util.LinkedHashSet;
-import java.util.Queue;
-import java.util.function.Consumer;
-import io.fencegate.client.relay.StreamKind;
-import java.util.ArrayDeque;
-import java.util.List;
-import io.fencegate.transport.trunk.BufferPool;
 import io.aeron.exceptions.AeronException;
+import io.aeron.logbuffer.Header;
 import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.relay.StreamKind;
+import io.fencegate.proxy.backend.Upstream;
+import io.fencegate.transport.trunk.BufferPool;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
 /**
  * Carries all clients' streams of one kind to one gateway or member, over one connection. It connects while there are
  * streams. When the connection is lost, so are the streams that have used it.
@@ -51,7 +52,8 @@ final class GatewayTrunk implements AutoCloseable {
     private long helloNs = lostNs;
     private boolean isRefused;
 
-    GatewayTrunk(final Supplier<Aeron> driver, final GatewayPlace gateway, final StreamKind kind, final BufferPool pool) {
+    GatewayTrunk(
+            final Supplier<Aeron> driver, final GatewayPlace gateway, final StreamKind kind, final BufferPool pool) {
         this.driver = driver;
         this.gateway = gateway;
         this.kind = kind;

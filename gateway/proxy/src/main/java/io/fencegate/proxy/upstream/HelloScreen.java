@@ -1,16 +1,17 @@
 package io.fencegate.proxy.upstream;
 
-import io.fencegate.core.grant.Verdict;
-import io.fencegate.codecs.wire.WelcomeDecoder;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.HelloDecoder;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
+import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RequestRefusedDecoder;
+import io.fencegate.codecs.wire.RequestRefusedEncoder;
+import io.fencegate.codecs.wire.WelcomeDecoder;
+import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import io.fencegate.codecs.wire.MessageHeaderDecoder;
-import io.fencegate.codecs.wire.RequestRefusedEncoder;
-import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.wire.MessageHeaderEncoder;
-import io.fencegate.codecs.WireTemplates;
+
 /**
  * Follows the start of one stream's session, so that the proxy can refuse a {@code Hello} for a member that does not
  * lead. A client that searches for the leader then costs the other members nothing, not even a login.
@@ -47,7 +48,9 @@ final class HelloScreen {
                 new UnsafeBuffer(new byte[WireLimits.HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH]);
         new RequestRefusedEncoder()
                 .wrapAndApplyHeader(refusal, 0, new MessageHeaderEncoder())
-                .correlationId(new HelloDecoder().wrapAndApplyHeader(hello, offset, header).correlationId())
+                .correlationId(new HelloDecoder()
+                        .wrapAndApplyHeader(hello, offset, header)
+                        .correlationId())
                 .templateId(WireTemplates.HELLO)
                 .verdict((short) Verdict.RECOVERING.code());
         return refusal;
@@ -66,13 +69,20 @@ final class HelloScreen {
             isWelcomed = true;
             client.isLoginRefused = false;
         } else if (is(RequestRefusedDecoder.TEMPLATE_ID, RequestRefusedDecoder.BLOCK_LENGTH, buffer, offset, length)) {
-            final int verdict = new RequestRefusedDecoder().wrapAndApplyHeader(buffer, offset, header).verdict();
+            final int verdict = new RequestRefusedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .verdict();
             client.isLoginRefused |= verdict == Verdict.WRONG_CREDENTIALS.code()
                     || verdict == Verdict.LOGIN_REQUIRED.code() && !client.hasLogin;
         }
     }
 
-    private boolean is(final int templateId, final int blockLength, final DirectBuffer buffer, final int offset, final int length) {
+    private boolean is(
+            final int templateId,
+            final int blockLength,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
         return length >= WireLimits.HEADER_LENGTH + blockLength
                 && header.wrap(buffer, offset).templateId() == templateId
                 && header.schemaId() == MessageHeaderDecoder.SCHEMA_ID;

@@ -1,6 +1,5 @@
 package io.fencegate.proxy.upstream;
 
-import io.fencegate.transport.trunk.BufferPool;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.AeronLink;
@@ -9,6 +8,7 @@ import io.fencegate.client.login.Login;
 import io.fencegate.client.relay.StreamKind;
 import io.fencegate.proxy.backend.Upstream;
 import io.fencegate.proxy.backend.Upstreams;
+import io.fencegate.transport.trunk.BufferPool;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,9 @@ public final class Servers implements AutoCloseable {
 
     /** Returns the gateways of a client with a login. */
     public Upstreams of(final Login login) {
-        final List<HelloScreen.Client> partitions = gateways.stream().map(any -> new HelloScreen.Client(login.principal().isNamed())).toList();
+        final List<HelloScreen.Client> partitions = gateways.stream()
+                .map(any -> new HelloScreen.Client(login.principal().isNamed()))
+                .toList();
         return new Upstreams() {
             @Override
             public List<Integer> memberCounts() {
@@ -55,7 +57,9 @@ public final class Servers implements AutoCloseable {
                 // It stays entered, and each duty cycle reports that it is between two uses of Aeron's buffers.
                 thread.enter();
                 final GatewayPlace gateway = gateways.get(partition).get(member);
-                return trunks.computeIfAbsent(new TrunkKey(kind, partition, member), any -> new GatewayTrunk(link, gateway, kind, pool))
+                return trunks.computeIfAbsent(
+                                new TrunkKey(kind, partition, member),
+                                any -> new GatewayTrunk(link, gateway, kind, pool))
                         .open(partitions.get(partition), listener);
             }
         };

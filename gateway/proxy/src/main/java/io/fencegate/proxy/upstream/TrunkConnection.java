@@ -1,17 +1,18 @@
 package io.fencegate.proxy.upstream;
 
-import io.fencegate.transport.trunk.TrunkPublisher;
-import io.fencegate.transport.trunk.TrunkProtocol;
-import io.aeron.logbuffer.Header;
 import io.aeron.Aeron;
-import java.util.concurrent.TimeUnit;
-import io.fencegate.client.relay.StreamKind;
-import org.agrona.DirectBuffer;
-import io.fencegate.client.gateway.GatewayConnection;
-import io.fencegate.codecs.WireLimits;
 import io.aeron.Publication;
-import io.fencegate.client.gateway.GatewayPlace;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.fencegate.client.gateway.GatewayConnection;
+import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.relay.StreamKind;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import io.fencegate.transport.trunk.TrunkPublisher;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
 /** The Aeron streams of a trunk, and what its pings show of the gateway. A lost connection stays lost. */
 final class TrunkConnection implements AutoCloseable {
     private static final int FRAGMENTS_PER_POLL = 128;

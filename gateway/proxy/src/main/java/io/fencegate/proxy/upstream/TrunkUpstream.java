@@ -1,11 +1,12 @@
 package io.fencegate.proxy.upstream;
 
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.transport.trunk.BufferPool;
-import io.fencegate.transport.trunk.TrunkProtocol;
-import io.fencegate.transport.trunk.StreamWindow;
-import org.agrona.DirectBuffer;
 import io.fencegate.proxy.backend.Upstream;
+import io.fencegate.transport.trunk.BufferPool;
+import io.fencegate.transport.trunk.StreamWindow;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import org.agrona.DirectBuffer;
+
 /** One client's stream in a trunk. It buffers up to a window of responses, so a slow client holds up no other. */
 final class TrunkUpstream implements Upstream {
     /** Bounds how far one poll can exceed the client's credit. */

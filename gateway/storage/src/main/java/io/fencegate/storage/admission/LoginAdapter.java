@@ -1,7 +1,5 @@
 package io.fencegate.storage.admission;
 
-import io.fencegate.storage.trunk.StreamLogins;
-import io.fencegate.storage.trunk.TrunkStream;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler;
@@ -18,6 +16,8 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.LoginAttempt;
 import io.fencegate.storage.transport.FrameReader;
+import io.fencegate.storage.trunk.StreamLogins;
+import io.fencegate.storage.trunk.TrunkStream;
 import org.agrona.DirectBuffer;
 
 /**
@@ -69,7 +69,8 @@ final class LoginAdapter implements ControlledFragmentHandler, StreamLogins.Atte
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header frame) {
-        final boolean isWhole = frame == null || (frame.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
+        final boolean isWhole =
+                frame == null || (frame.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
         final int templateId = isWhole ? templateId(buffer, offset, length) : 0;
         switch (templateId) {
             case LoginDecoder.TEMPLATE_ID:

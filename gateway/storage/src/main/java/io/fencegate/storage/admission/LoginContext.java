@@ -1,12 +1,12 @@
 package io.fencegate.storage.admission;
 
-import io.fencegate.storage.trunk.TrunkStream;
-import io.fencegate.core.login.CredentialBook;
-import io.fencegate.storage.trunk.StreamLogins;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.core.login.LoginHello;
 import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.trunk.StreamLogins;
+import io.fencegate.storage.trunk.TrunkStream;
 import java.security.SecureRandom;
 
 /**

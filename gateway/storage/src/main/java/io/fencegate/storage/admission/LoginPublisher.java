@@ -1,6 +1,5 @@
 package io.fencegate.storage.admission;
 
-import io.aeron.ExclusivePublication;
 import io.fencegate.codecs.wire.LoginAcceptedEncoder;
 import io.fencegate.codecs.wire.LoginChallengeEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;

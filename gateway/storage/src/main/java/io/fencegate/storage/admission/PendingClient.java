@@ -1,6 +1,5 @@
 package io.fencegate.storage.admission;
 
-import io.fencegate.storage.trunk.Trunk;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
@@ -9,6 +8,7 @@ import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.storage.line.ReadPosition;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.trunk.Trunk;
 
 /**
  * A client that is being admitted: its response publication is added and connected, and the client logs in if that is
@@ -63,7 +63,9 @@ final class PendingClient {
             add();
         }
         if (state == State.CONNECTING && responses.isConnected()) {
-            login = logins.isRequired() && !Trunk.isTrunk(requests) ? new LoginAdapter(logins, requests, responses) : null;
+            login = logins.isRequired() && !Trunk.isTrunk(requests)
+                    ? new LoginAdapter(logins, requests, responses)
+                    : null;
             state = login == null ? State.ADMITTED : State.LOGGING_IN;
         }
         if (state == State.LOGGING_IN) {

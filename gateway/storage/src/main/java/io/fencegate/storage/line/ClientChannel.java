@@ -1,11 +1,11 @@
 package io.fencegate.storage.line;
 
 import io.aeron.CommonContext;
-import io.fencegate.storage.trunk.Trunk;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.trunk.Trunk;
 
 /**
  * A client's Aeron streams and its session. The admission agent creates and closes it. In between, only the event loop
@@ -34,7 +34,11 @@ public final class ClientChannel {
     }
 
     /** Creates the channel of a proxy's trunk, which has no session of its own. */
-    public static ClientChannel ofTrunk(final Image requests, final ExclusivePublication responses, final Trunk trunk, final ReadPosition readPosition) {
+    public static ClientChannel ofTrunk(
+            final Image requests,
+            final ExclusivePublication responses,
+            final Trunk trunk,
+            final ReadPosition readPosition) {
         final ClientChannel channel = new ClientChannel(requests, responses, null, readPosition);
         channel.trunk = trunk;
         return channel;

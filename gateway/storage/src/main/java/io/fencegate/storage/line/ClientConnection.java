@@ -1,6 +1,5 @@
 package io.fencegate.storage.line;
 
-import io.aeron.CommonContext;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;

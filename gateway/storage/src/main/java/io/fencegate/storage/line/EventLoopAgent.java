@@ -223,7 +223,12 @@ public final class EventLoopAgent implements Agent {
     }
 
     private int serveClients() {
-        final int work = startServing() + admitClient() + relayed.doWork(nowNs, welcomesClients) + dutyCycle.serve() + completeInquiry() + checkSessions();
+        final int work = startServing()
+                + admitClient()
+                + relayed.doWork(nowNs, welcomesClients)
+                + dutyCycle.serve()
+                + completeInquiry()
+                + checkSessions();
         return work == 0 && hadWork && target.isIpc() ? dutyCycle.awaitLoneClient(LONE_POLLS) : work;
     }
 

@@ -1,20 +1,21 @@
 package io.fencegate.storage.line;
 
-import io.aeron.logbuffer.Header;
-import org.agrona.DirectBuffer;
-import io.fencegate.storage.flow.RequestFilter;
 import io.aeron.logbuffer.ControlledFragmentHandler;
-import java.util.Set;
-import io.fencegate.storage.trunk.TrunkStream;
-import io.fencegate.storage.flow.SessionConnection;
+import io.aeron.logbuffer.Header;
 import io.fencegate.storage.flow.DutyCycle;
-import java.util.concurrent.TimeUnit;
-import java.util.LinkedHashSet;
+import io.fencegate.storage.flow.RequestFilter;
+import io.fencegate.storage.flow.SessionConnection;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
-import io.fencegate.storage.trunk.Trunk;
 import io.fencegate.storage.session.SessionState;
+import io.fencegate.storage.trunk.Trunk;
+import io.fencegate.storage.trunk.TrunkStream;
 import io.fencegate.storage.trunk.Trunks;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
 /**
  * The sessions that reach the event loop through trunks. An idle one is parked outside the duty cycle until its trunk
  * has a request for it, so it costs no time.

@@ -1,6 +1,5 @@
 package io.fencegate.storage.line;
 
-import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LastRecordEncoder;

@@ -1,9 +1,9 @@
 package io.fencegate.storage.line;
 
+import io.aeron.ExclusivePublication;
+import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.storage.trunk.TrunkStream;
 import org.agrona.DirectBuffer;
-import io.aeron.logbuffer.BufferClaim;
-import io.aeron.ExclusivePublication;
 
 /** The session to which the publishers are sending responses. Event loop only. */
 final class ResponseTarget {

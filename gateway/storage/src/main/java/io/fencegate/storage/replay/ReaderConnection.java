@@ -1,10 +1,8 @@
 package io.fencegate.storage.replay;
 
-import io.aeron.logbuffer.ControlledFragmentHandler;
-import io.fencegate.storage.trunk.TrunkStream;
-import io.fencegate.storage.line.Handover;
 import io.aeron.CommonContext;
 import io.aeron.Publication;
+import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
@@ -13,9 +11,11 @@ import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.DoorbellRinger;
 import io.fencegate.storage.line.ClientChannel;
+import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.transport.FrameReader;
+import io.fencegate.storage.trunk.TrunkStream;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
@@ -92,7 +92,8 @@ final class ReaderConnection {
     }
 
     private Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        final boolean isWhole = stream != null || (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
+        final boolean isWhole =
+                stream != null || (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
         onRequest(request.wrap(buffer, offset, isWhole ? length : 0));
         return Action.CONTINUE;
     }
@@ -137,7 +138,9 @@ final class ReaderConnection {
         final int length = WireLimits.HEADER_LENGTH + bodyLength;
         long result;
         do {
-            result = stream == null ? channel.answers().offer(context.message, 0, length) : stream.offer(context.message, 0, context.message, length);
+            result = stream == null
+                    ? channel.answers().offer(context.message, 0, length)
+                    : stream.offer(context.message, 0, context.message, length);
             if (result == Publication.ADMIN_ACTION && !isIpc) {
                 // The padding at the end of a term is a datagram too.
                 context.wakeUps.onUdpSent(1);

@@ -1,8 +1,5 @@
 package io.fencegate.storage.replay;
 
-import io.fencegate.storage.trunk.TrunkStream;
-import io.fencegate.storage.trunk.Trunk;
-import io.fencegate.storage.trunk.Trunks;
 import io.fencegate.journal.disk.Background;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.GatewayCounters;
@@ -11,6 +8,9 @@ import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.storage.trunk.Trunk;
+import io.fencegate.storage.trunk.TrunkStream;
+import io.fencegate.storage.trunk.Trunks;
 import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -111,7 +111,8 @@ public final class ReplayAgent implements Agent {
         }
         nowNs = clock.nanoTime();
         final int work = readOlder()
-                + admitClient() + trunks.doWork(nowNs, source.isServing())
+                + admitClient()
+                + trunks.doWork(nowNs, source.isServing())
                 + source.doWork(nowNs, !connections.isEmpty())
                 + serveActive()
                 + sweep()

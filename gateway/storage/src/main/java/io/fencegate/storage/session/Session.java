@@ -52,7 +52,12 @@ public final class Session {
         this(limits, nowNs, prefix, principal, false);
     }
 
-    private Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal, final boolean isRelayed) {
+    private Session(
+            final SessionLimits limits,
+            final long nowNs,
+            final NamePrefix prefix,
+            final Principal principal,
+            final boolean isRelayed) {
         this.isRelayed = isRelayed;
         this.limits = limits;
         identity = new SessionIdentity(principal);
@@ -63,7 +68,8 @@ public final class Session {
     }
 
     /** Creates the session of a proxy's client. It does not count against the session limit, and starts small. */
-    public static Session relayed(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
+    public static Session relayed(
+            final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
         return new Session(limits, nowNs, prefix, principal, true);
     }
 

@@ -1,8 +1,7 @@
 package io.fencegate.storage.transport;
 
-import org.agrona.DirectBuffer;
-import io.aeron.ExclusivePublication;
 import io.fencegate.codecs.WireLimits;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

@@ -1,9 +1,10 @@
 package io.fencegate.storage.trunk;
 
-import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
 import io.fencegate.storage.session.LoginAttempt;
+
 /** Logs in the streams of a trunk, each for itself. A trunk has no rights of its own. */
 public interface StreamLogins {
     /** The login of one stream. */

@@ -1,25 +1,26 @@
 package io.fencegate.storage.trunk;
 
-import io.fencegate.core.login.CredentialBook;
-import io.aeron.logbuffer.Header;
-import io.aeron.logbuffer.FrameDescriptor;
-import org.agrona.DirectBuffer;
-import java.util.Set;
-import io.fencegate.storage.session.SessionLimits;
-import org.agrona.collections.Long2ObjectHashMap;
-import io.fencegate.transport.trunk.TrunkProtocol;
-import java.util.concurrent.TimeUnit;
 import io.aeron.ExclusivePublication;
+import io.aeron.Image;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.storage.transport.FrameReader;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import io.fencegate.transport.trunk.TrunkPublisher;
+import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Queue;
-import io.fencegate.core.grant.Verdict;
-import java.util.ArrayDeque;
-import io.fencegate.transport.trunk.TrunkPublisher;
-import io.fencegate.storage.session.SessionEnd;
-import io.aeron.Image;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
-import io.fencegate.codecs.WireLimits;
-import io.fencegate.storage.transport.FrameReader;
+
 /**
  * One proxy's connection: passes its frames to their streams. A frame that breaks the protocol ends its stream, or the
  * trunk if it belongs to none.

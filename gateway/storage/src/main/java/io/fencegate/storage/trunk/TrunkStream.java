@@ -1,19 +1,20 @@
 package io.fencegate.storage.trunk;
 
-import io.fencegate.storage.session.Session;
-import io.aeron.logbuffer.ControlledFragmentHandler.Action;
-import io.fencegate.transport.trunk.BufferPool;
-import io.fencegate.transport.trunk.TrunkPublisher;
-import io.fencegate.transport.trunk.TrunkProtocol;
-import io.fencegate.storage.session.LoginAttempt;
-import io.fencegate.transport.trunk.StreamWindow;
-import io.fencegate.core.login.CredentialBook;
-import io.fencegate.core.access.NamePrefix;
-import org.agrona.DirectBuffer;
+import io.aeron.Publication;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
+import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
-import io.aeron.Publication;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.session.Session;
+import io.fencegate.transport.trunk.BufferPool;
+import io.fencegate.transport.trunk.StreamWindow;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import io.fencegate.transport.trunk.TrunkPublisher;
+import org.agrona.DirectBuffer;
+
 /**
  * One client's connection within a trunk. It logs in like a direct connection, and then has a session of its own.
  *

@@ -4,6 +4,7 @@ import io.fencegate.transport.trunk.BufferPool;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.ArrayListUtil;
+
 /** The trunks that one agent serves, and the bounds on their memory. That agent's thread. */
 public final class Trunks {
     /** The heap for each stream that is allowed. An idle one uses about a quarter of it. */

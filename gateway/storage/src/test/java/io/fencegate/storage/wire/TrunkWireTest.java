@@ -1,26 +1,27 @@
 package io.fencegate.storage.wire;
 
-import java.io.IOException;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import org.agrona.CloseHelper;
-import io.fencegate.testsupport.Await;
-import io.fencegate.core.access.Principal;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import io.fencegate.transport.trunk.TrunkProtocol;
-import io.fencegate.codecs.GatewayStreams;
-import io.fencegate.storage.line.GatewayCounter;
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
-import io.fencegate.storage.session.SessionLimits;
-import io.fencegate.transport.trunk.TrunkPublisher;
-import io.fencegate.core.login.CredentialBook;
 import static io.fencegate.storage.wire.WireFixture.ALICE;
 import static io.fencegate.storage.wire.WireFixture.T1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
+import io.fencegate.transport.trunk.TrunkProtocol;
+import io.fencegate.transport.trunk.TrunkPublisher;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The streams of a trunk are as separate as direct connections are. */
 @Tag("system")
@@ -60,7 +61,8 @@ class TrunkWireTest {
         assertEquals("Opened OPENED", stream(1).open("bills/1", T1).brief());
 
         assertEquals("RequestRefused NOT_ALLOWED", stream(2).read("bills/1").brief());
-        assertEquals("WriteRefused NOT_OWNER", stream(3).write(0, T1, 1, "other").brief());
+        assertEquals(
+                "WriteRefused NOT_OWNER", stream(3).write(0, T1, 1, "other").brief());
         assertEquals("RequestRefused LOGIN_REQUIRED", stream(4).read("bills/1").brief());
         assertEquals("WriteAccepted ACCEPTED", stream(1).write(0, T1, 1, "own").brief());
         assertEquals(List.of(TrunkProtocol.tag(TrunkProtocol.STATE, 0)), trunk.otherTags);

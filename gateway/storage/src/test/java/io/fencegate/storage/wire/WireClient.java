@@ -1,14 +1,12 @@
 package io.fencegate.storage.wire;
 
-import org.agrona.DirectBuffer;
-import java.util.ArrayList;
-import io.aeron.logbuffer.Header;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.codecs.wire.AppendEncoder;
@@ -32,9 +30,11 @@ import io.fencegate.codecs.wire.WriteRunEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -49,8 +49,7 @@ final class WireClient implements AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128 * 1024]);
     private final PayloadCrc crc = new PayloadCrc();
     private final Deque<Reply> replies = new ArrayDeque<>();
-    private final FragmentHandler assembler =
-            new FragmentAssembler(this::onMessage);
+    private final FragmentHandler assembler = new FragmentAssembler(this::onMessage);
     private final IdleStrategy idle = WireFixture.idle();
     private long correlationId;
     private int lengthLast;

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+/** Order, credit and memory of one stream. */
 class StreamWindowTest {
     private final BufferPool pool = new BufferPool(1);
     private final StreamWindow sender = new StreamWindow(pool);
