@@ -20,6 +20,9 @@ final class ClientStream implements Upstream {
 
     private static final int POLL_LENGTH_MAX = 32 * 1024;
 
+    /** A stream that was opened later has a higher one. */
+    final long number;
+
     /** All requests that it owns. */
     final Set<Request> requests = new HashSet<>();
 
@@ -47,7 +50,8 @@ final class ClientStream implements Upstream {
     private boolean isBlocked;
     private boolean isClosed;
 
-    ClientStream(final Multiplexer session, final Backlog backlog, final Listener listener) {
+    ClientStream(final long number, final Multiplexer session, final Backlog backlog, final Listener listener) {
+        this.number = number;
         this.session = session;
         this.backlog = backlog;
         this.listener = listener;

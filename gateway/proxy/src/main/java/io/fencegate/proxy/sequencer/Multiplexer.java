@@ -52,6 +52,7 @@ final class Multiplexer {
     /** The last {@code Identify} of this epoch, or null. */
     private DirectBuffer identify;
 
+    private long streamsOpened;
     private long nowNs;
     private long tickedNs;
     private boolean isConnected;
@@ -65,7 +66,7 @@ final class Multiplexer {
     }
 
     Upstream open(final Upstream.Listener listener) {
-        final ClientStream stream = new ClientStream(this, backlog, listener);
+        final ClientStream stream = new ClientStream(++streamsOpened, this, backlog, listener);
         streams.add(stream);
         if (isConnected) {
             stream.onConnected(nowNs);

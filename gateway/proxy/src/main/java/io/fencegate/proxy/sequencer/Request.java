@@ -13,7 +13,7 @@ final class Request {
     /** The {@code Identify} that preceded it in its stream. */
     final DirectBuffer identify;
 
-    /** The stream that has sent it last, which gets its responses. */
+    /** The newest stream that has sent it, which gets its responses. */
     ClientStream owner;
 
     /** The stream in whose window it counts, or null if it is not in flight. */

@@ -48,8 +48,14 @@ final class RequestTable {
         }
     }
 
-    /** A repeat in another stream comes from a client that has reconnected, so the request moves there. */
+    /**
+     * A repeat in a newer stream comes from a client that has reconnected, so the request moves there. One in an older
+     * stream is a late copy. A watch that followed it would end with that stream, and its client would not notice.
+     */
     void onRepeat(final Request request, final ClientStream stream) {
+        if (stream.number < request.owner.number) {
+            return;
+        }
         if (request.owner != stream) {
             queue.removeUnsent(request);
             request.owner.requests.remove(request);

@@ -84,6 +84,18 @@ class MultiplexerTest {
     }
 
     @Test
+    void aLateCopyInAnAbandonedStreamLeavesAWatchWithTheNewOne() {
+        final StreamClient abandoned = open(7);
+        final StreamClient current = openWatcher(7);
+        abandoned.watch(1);
+        abandoned.upstream.close();
+        expectSent();
+
+        respond(LeaseEventDecoder.TEMPLATE_ID, 7, 1);
+        current.expect("LeaseEvent");
+    }
+
+    @Test
     void labelsAndIdentitiesStayWithTheirStreams() {
         final StreamClient first = open(7);
         final StreamClient plain = open(7);
