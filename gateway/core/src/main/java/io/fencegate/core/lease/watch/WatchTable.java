@@ -233,8 +233,8 @@ public final class WatchTable {
         final int before = (int) countsByOwner.getAndAdd(ownerOf(watch.clientId(), watch.sessionId()), change);
         if (change > 0) {
             mostPerSession = Math.max(mostPerSession, before + change);
-        } else if (before == mostPerSession) {
-            mostPerSession = (int) countsByOwner.maxValue();
+        } else if (before == mostPerSession && !countsByOwner.containsValue(before)) {
+            mostPerSession = before - 1;
         }
     }
 
