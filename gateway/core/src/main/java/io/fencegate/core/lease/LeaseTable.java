@@ -195,7 +195,10 @@ public final class LeaseTable {
         final LeaseEntry lease = leases.findLive(command, logTimeMs);
         final RequestEntry request =
                 cache.addRequest(client, CachedCommandKind.CANCEL_WAIT, command, nameOf(command, lease));
-        if (cancellation.run(request, lease, logTimeMs)) {
+        if (cache.retired().covers(client.id(), command.waitRequestId())) {
+            // That acquire has left no lease. A proxy would take a newer one for its result, and release it.
+            leases.respond(request, LeaseVerdict.NOT_WAITING, null, logTimeMs);
+        } else if (cancellation.run(request, lease, logTimeMs)) {
             leases.respond(request, LeaseVerdict.CANCELLED, null, logTimeMs);
         } else {
             leases.respond(request, LeaseVerdict.NOT_WAITING, lease, logTimeMs);

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What remains of the idle clients that have made room for new ones: enough to refuse a late copy of an acquire. No other
- * command needs that, because it names a lease or a wait, and those of an idle client have ended.
+ * What remains of the idle clients that have made room for new ones: enough to recognise a late copy of an acquire, or of
+ * its cancellation. A renewal or a release needs nothing, because the lease that it names has ended.
  *
  * <p>A mark is the highest of a run of request IDs. A native client has one run, and a Redis client one for each name.
  *

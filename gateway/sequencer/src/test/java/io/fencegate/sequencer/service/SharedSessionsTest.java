@@ -151,6 +151,21 @@ final class SharedSessionsTest {
         assertEquals(recordsOfEmpty, node.snapshot().size());
     }
 
+    /** After any other response, a proxy's {@code FG.CANCEL} releases the lease that the client holds now. */
+    @Test
+    void aLateCancellationOfAClientThatMadeRoomNamesNoHolder() {
+        start(FeatureLevel.SHARED_SESSIONS);
+        node.cancelWait(OLDER, NOW, HOLDER, 2, 1);
+        runJobs(limits.clients());
+        node.acquire(NEWER, NOW, HOLDER, 5, 0);
+        assertLast("2: Granted");
+
+        node.cancelWait(OLDER, NOW, HOLDER, 2, 1);
+        assertLast("1: NOT_WAITING client=11 token=0 holder=0");
+        node.cancelWait(NEWER, NOW, HOLDER, 6, 5);
+        assertLast("2: NOT_WAITING client=11 token=" + (limits.clients() + 1) + " holder=11");
+    }
+
     @Test
     void holdersNeverMakeRoom() {
         start(FeatureLevel.SHARED_SESSIONS);
