@@ -20,7 +20,7 @@ final class Fleet {
     /** A lease that nobody renews has ended by then. */
     private static final long EXPIRY_NS = TimeUnit.MILLISECONDS.toNanos(FleetClient.TTL_MS + 5_000);
 
-    private static final int READY_LIMIT_S = 120;
+    private static final int READY_LIMIT_S = 300;
     private static final int BASELINE_S = 5;
     private static final long POLL_MS = 500;
 

@@ -35,7 +35,7 @@ public final class FleetLoad {
     private static final int AT_A_TIME = 8;
     private static final int CONNECT_FAILURES_MAX = 40;
     private static final long RETRY_MS = 50;
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofSeconds(180);
 
     private final Queue<FleetClient> clients = new ConcurrentLinkedQueue<>();
     private final AtomicInteger names = new AtomicInteger();
