@@ -81,14 +81,15 @@ final class RelaySleep {
         final long nowNs = System.nanoTime();
         isShared = loop.idle().takeCallerPolled() || loop.callers().isAnyPolling();
         quietCycles = hasWorked || isShared ? 0 : Math.min(quietCycles + 1, QUIET_CYCLES_MIN);
-        if (loop.isReconnecting() || loop.isDamaged()) {
-            sleepNs = RECONNECTING_NS;
-            return;
-        }
-        if (events != link.events()) {
+        // Also for a closed link, or each unlock would take its last events for new ones and prevent the sleep.
+        if (link != null && events != link.events()) {
             events = link.events();
             eventNs = nowNs;
             quietCycles = 0;
+        }
+        if (loop.isReconnecting() || loop.isDamaged()) {
+            sleepNs = RECONNECTING_NS;
+            return;
         }
         link.limitLoadDelay(Math.min(locks.ttlShortestNs() / TTL_DIVISOR, loop.timeoutNs() / TIMEOUT_DIVISOR));
         final SleepPlan plan = link.plan();
