@@ -211,6 +211,15 @@ public final class Trunk extends FrameReader {
         return hasEnded;
     }
 
+    /** Ends the streams with long queues of which nothing was read since a time. Their clients send again. */
+    void disconnectStalled(final long sinceNs) {
+        streams.values().forEach(stream -> stream.disconnectIfStalledSince(sinceNs));
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
     private void disconnect(final SessionEnd reason) {
         if (end == null) {
             end = reason;

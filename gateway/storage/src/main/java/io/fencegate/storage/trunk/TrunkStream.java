@@ -24,6 +24,9 @@ public final class TrunkStream {
     /** A client that has not logged in has no more than this buffered. */
     private static final int LOGIN_LENGTH_MAX = 1024;
 
+    /** A quiet client has less than this queued, and keeps its stream however long it waits. */
+    private static final int STALLED_LENGTH_MIN = 4096;
+
     final long id;
     final long openedNs;
 
@@ -38,6 +41,9 @@ public final class TrunkStream {
 
     /** Null until the client has logged in. */
     private Session session;
+
+    /** Since when the first of the queued requests has been the first. */
+    private long unreadSinceNs;
 
     private Runnable onChange;
     private boolean isClosedByProxy;
@@ -70,6 +76,7 @@ public final class TrunkStream {
             action = handler.onFragment(window.buffer(), window.firstOffset(), window.firstLength(), null);
             if (action != Action.ABORT) {
                 window.removeFirst();
+                unreadSinceNs = trunk.nowNs();
                 count++;
             }
         }
@@ -132,6 +139,7 @@ public final class TrunkStream {
         if (isEnded || isDisconnected || isClosedByProxy) {
             return;
         }
+        unreadSinceNs = hasRequests() ? unreadSinceNs : trunk.nowNs();
         final boolean isAllowed = login == null || window.queuedLength() + length <= LOGIN_LENGTH_MAX;
         if (isAllowed && window.tryAdd(buffer, offset, length)) {
             reportChange();
@@ -156,6 +164,12 @@ public final class TrunkStream {
         isDisconnected = true;
         window.clear();
         reportChange();
+    }
+
+    void disconnectIfStalledSince(final long sinceNs) {
+        if (window.queuedLength() >= STALLED_LENGTH_MIN && unreadSinceNs - sinceNs < 0) {
+            disconnect();
+        }
     }
 
     void disconnectIfRemoved(final CredentialBook current) {

@@ -40,6 +40,10 @@ public final class Trunks {
             work += trunks.get((first + i) % count).doWork(nowNs, isServing);
         }
         if (nowNs - checkedNs >= CHECK_INTERVAL_NS) {
+            if (pool.isExhausted()) {
+                // What they wait for, such as a credit or the rest of another's batch, may be unread in a trunk.
+                trunks.forEach(trunk -> trunk.disconnectStalled(checkedNs));
+            }
             checkedNs = nowNs;
             for (int i = count - 1; i >= 0; i--) {
                 if (trunks.get(i).tryEnd()) {

@@ -120,6 +120,32 @@ class TrunkWireTest {
     }
 
     @Test
+    @Tag("full")
+    void stalledStreamsThatFillTheQueuesHoldUpNoOther() {
+        logIn(1, "alice");
+        trunk.open("bills/1", T1);
+        final String longest = "x".repeat(WireFixture.PAYLOAD_LENGTH_MAX);
+        assertEquals("WriteAccepted ACCEPTED", trunk.write(0, T1, 1, longest).brief());
+
+        // Each uses up its credit and its response slots, and then takes 256 KiB of the 32 MiB.
+        for (int id = 2; id < 140; id++) {
+            logIn(id, "alice");
+            for (int i = 0; i < TrunkProtocol.WINDOW_LENGTH / longest.length(); i++) {
+                trunk.read("bills/1");
+            }
+            for (int i = 0; i <= fixture.limits.answersPendingMax(); i++) {
+                trunk.sendRead("bills/1");
+            }
+            for (int i = 0; i < 3; i++) {
+                trunk.sendBytes(new byte[60_000]);
+            }
+        }
+
+        assertEquals("WriteAccepted ACCEPTED", stream(1).write(0, T1, 2, "next").brief());
+        awaitFrames(TrunkProtocol.CLOSE, 2, 1);
+    }
+
+    @Test
     void aLongMessageBeforeTheLoginEndsOnlyItsStream() {
         logIn(1, "alice");
         stream(2).sendBytes(new byte[60_000]);
