@@ -29,8 +29,8 @@ final class RelayedSessions {
     /** How long after a quiet client's request that applies. */
     private static final long TURNS_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** So many sessions that have pipelined keep their response slots while they are parked. */
-    private static final int GROWN_MAX = 256;
+    /** So many sessions may have long pipelines, which bounds their response slots. Half keep theirs while parked. */
+    private static final int GROWN_MAX = 512;
 
     private final Trunks trunks = new Trunks();
     private final Set<Connection> connections = new LinkedHashSet<>();
@@ -119,7 +119,7 @@ final class RelayedSessions {
 
         @Override
         public int poll(final int limit, final RequestFilter allowed) {
-            if (!stream.hasRequests()) {
+            if (!stream.hasRequests() || !mayAddResponses()) {
                 return 0;
             }
             final int responsesBefore = session.answers().size();
@@ -129,6 +129,7 @@ final class RelayedSessions {
             // Each write of a run counts against the limit, because each may take room in the journal.
             responsesMax = responsesBefore + limit;
             final int requests = stream.poll(this, limit);
+            countIfGrown();
             if (wasQuiet && turnLength < TURN_LENGTH && !stream.hasRequests()) {
                 quiet = this;
                 quietNs = nowNs;
@@ -149,6 +150,18 @@ final class RelayedSessions {
             return action;
         }
 
+        private void countIfGrown() {
+            if (!keepsSlots && grown < GROWN_MAX && session.answers().hasGrown()) {
+                keepsSlots = true;
+                grown++;
+            }
+        }
+
+        /** Beyond the bound, a session is read only when it has no pending response. */
+        private boolean mayAddResponses() {
+            return keepsSlots || !session.answers().hasGrown() || session.answers().size() == 0;
+        }
+
         /** Every write waits for all bytes that are ahead of it in the journal. */
         private boolean hasUsedTurn() {
             return turnLength >= TURN_LENGTH && quiet != null && quiet != this && nowNs - quietNs < TURNS_NS;
@@ -158,13 +171,10 @@ final class RelayedSessions {
         public boolean tryPark() {
             // In other states it has a timeout, which only the duty cycle checks.
             isParked = session.state() == SessionState.ACTIVE && !stream.hasRequests() && !stream.isClosed();
-            if (isParked && !keepsSlots && session.answers().hasGrown()) {
-                keepsSlots = grown < GROWN_MAX;
-                if (keepsSlots) {
-                    grown++;
-                } else {
-                    session.answers().shrink();
-                }
+            if (isParked && session.answers().hasGrown() && grown > GROWN_MAX / 2) {
+                grown -= keepsSlots ? 1 : 0;
+                keepsSlots = false;
+                session.answers().shrink();
             }
             return isParked;
         }
