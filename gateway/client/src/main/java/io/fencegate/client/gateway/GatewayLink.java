@@ -46,6 +46,9 @@ public final class GatewayLink implements AutoCloseable {
     private static final long CLOCK_AGE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
     private static final long LINK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Idle holders reconnect within this many of their proxy's load delays, so that renewals and writes go first. */
+    private static final int DEFERRAL_DELAYS = 16;
+
     private final WriterSessions writers = new WriterSessions();
     private final SessionPort disconnected = new Disconnected();
     private final Settings settings;
@@ -71,6 +74,8 @@ public final class GatewayLink implements AutoCloseable {
     private long sessionCount;
     private long linkPolledNs;
     private long neededNs;
+    private long deferredUntilNs;
+    private boolean isReconnectDeferred;
     private int payloadLengthMax;
     private int batchPayloadLengthMax;
     private boolean isSessionRequested;
@@ -262,6 +267,7 @@ public final class GatewayLink implements AutoCloseable {
 
     /** Runs a duty cycle for the session and one writer. */
     public int poll(final WriterSession writer) {
+        isReconnectDeferred = false;
         final long nowNs = timer.nowNs();
         return pollSession(nowNs) + writer.work(nowNs, port());
     }
@@ -311,6 +317,8 @@ public final class GatewayLink implements AutoCloseable {
             } else {
                 backoff.onFailure(nowNs);
             }
+            isReconnectDeferred = address.loadDelayNs() > 0 && writers.haveAllRecords();
+            deferredUntilNs = timer.realNs() + JITTER.draw(DEFERRAL_DELAYS * address.loadDelayNs());
             CloseHelper.close(session);
             session = null;
             return workCount + 1;
@@ -363,7 +371,8 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     private boolean isNeeded() {
-        return isSessionRequested || isSessionMissed || writers.isAnyActive();
+        isReconnectDeferred = isReconnectDeferred && session == null && writers.areAllResting() && timer.realNs() - deferredUntilNs < 0;
+        return isSessionRequested || isSessionMissed || writers.isAnyActive() && !isReconnectDeferred;
     }
 
     /** Returns false from when a session is needed until there is one, and keeps connecting for that long. */

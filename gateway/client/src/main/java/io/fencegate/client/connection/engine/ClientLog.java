@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine;
 
+import java.util.concurrent.Executor;
 import io.fencegate.codecs.text.NameText;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
@@ -19,6 +20,9 @@ public final class ClientLog {
     private static final int MESSAGES_MAX = 10;
     private static final int REPORTED_NAMES_MAX = 100;
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** In an outage, thousands of connections would each start a thread that waits for the same log handler. */
+    private static final Executor SHARED_THREAD = Callbacks.newSerialExecutor();
 
     /** The kinds of message that share a rate limit. */
     enum Topic {
@@ -82,8 +86,14 @@ public final class ClientLog {
     /** Logs in the background, in call order. */
     void post(final Level level, final Topic topic, final String message) {
         final String admitted = admit(topic, message);
-        if (admitted != null) {
-            callbacks.executeInOrder(() -> LOGGER.log(level, admitted));
+        if (admitted == null) {
+            return;
+        }
+        final Runnable logging = () -> LOGGER.log(level, admitted);
+        if (RelaySleep.isCrowded()) {
+            Callbacks.runGuarded(() -> SHARED_THREAD.execute(logging));
+        } else {
+            callbacks.executeInOrder(logging);
         }
     }
 

@@ -37,7 +37,10 @@ class WriterSessionsTest {
         assertFalse(all.stream().anyMatch(writer -> writer.isInBusyQueue), "an outage costs nothing per cycle");
 
         final WriterSession busy = all.get(100);
+        assertTrue(writers.areAllResting());
+        assertFalse(writers.haveAllRecords());
         offer(busy, "a");
+        assertFalse(writers.areAllResting(), "a write needs a session at once");
         port.takeSent();
         final long firstOpenId = port.openId + 1;
         port.begin();
