@@ -371,7 +371,10 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     private boolean isNeeded() {
-        isReconnectDeferred = isReconnectDeferred && session == null && writers.areAllResting() && timer.realNs() - deferredUntilNs < 0;
+        isReconnectDeferred = isReconnectDeferred
+                && session == null
+                && writers.areAllResting()
+                && timer.realNs() - deferredUntilNs < 0;
         return isSessionRequested || isSessionMissed || writers.isAnyActive() && !isReconnectDeferred;
     }
 

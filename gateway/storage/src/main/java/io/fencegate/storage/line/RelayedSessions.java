@@ -159,7 +159,9 @@ final class RelayedSessions {
 
         /** Beyond the bound, a session is read only when it has no pending response. */
         private boolean mayAddResponses() {
-            return keepsSlots || !session.answers().hasGrown() || session.answers().size() == 0;
+            return keepsSlots
+                    || !session.answers().hasGrown()
+                    || session.answers().size() == 0;
         }
 
         /** Every write waits for all bytes that are ahead of it in the journal. */

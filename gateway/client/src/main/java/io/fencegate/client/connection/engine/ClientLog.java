@@ -1,12 +1,12 @@
 package io.fencegate.client.connection.engine;
 
-import java.util.concurrent.Executor;
 import io.fencegate.codecs.text.NameText;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
