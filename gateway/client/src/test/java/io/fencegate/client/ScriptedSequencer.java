@@ -14,6 +14,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.wire.DetachDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.grant.LeaseEnd;
@@ -164,7 +165,7 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
         final byte[] bytes = new byte[length];
         message.getBytes(offset, bytes);
         final UnsafeBuffer command = new UnsafeBuffer(bytes);
-        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID) {
+        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID || header.templateId() == DetachDecoder.TEMPLATE_ID) {
             // Refused as by the first release, which must not disturb any call.
             send(session, command, List.of(SequencerAnswers.refused(LeaseVerdict.MALFORMED, LeaseEnd.UNKNOWN)));
             return;

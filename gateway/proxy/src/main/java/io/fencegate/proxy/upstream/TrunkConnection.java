@@ -7,7 +7,6 @@ import io.aeron.logbuffer.Header;
 import io.fencegate.client.gateway.GatewayConnection;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.relay.StreamKind;
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.transport.trunk.TrunkProtocol;
 import io.fencegate.transport.trunk.TrunkPublisher;
 import java.util.concurrent.TimeUnit;
@@ -129,7 +128,7 @@ final class TrunkConnection implements AutoCloseable {
     }
 
     int messageLengthMax() {
-        return Math.min(streams.requests().maxMessageLength(), WireLimits.MESSAGE_LENGTH_MAX);
+        return streams.requests().maxMessageLength();
     }
 
     /** Returns whether the gateway has responded lately. */
