@@ -175,7 +175,7 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         return workCount + probeIfDue(nowNs) + repeats.poll();
     }
 
-    /** Tells slow commits from a lost leader. A new session would lose the responses, and wait for those commits too. */
+    /** Checks whether a silent leader is only slow to commit. A new session would lose the pending responses. */
     private int probeIfDue(final long nowNs) {
         if (!isAwaitingResponse && repeats.needsSignOfLife()) {
             isAwaitingResponse = true;

@@ -126,7 +126,7 @@ public final class TrunkStream {
         return isDisconnected || isClosedByProxy && !hasRequests();
     }
 
-    /** Frees the stream, and tells the proxy. The agent must not use it again. */
+    /** Frees the stream, and sends the proxy a close. The agent must not use it again. */
     public void end() {
         if (!isEnded) {
             isEnded = true;
