@@ -12,6 +12,11 @@ interface SequencerChannel extends CommandOutlet, AutoCloseable {
 
     boolean isConnected();
 
+    /** See {@link SequencerLink#checkSharedSessions()}. */
+    default boolean checkSharedSessions() {
+        return false;
+    }
+
     /** Returns the number of sessions and leader changes so far. */
     long epoch();
 
