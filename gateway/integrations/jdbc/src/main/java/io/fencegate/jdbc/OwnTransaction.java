@@ -2,6 +2,7 @@ package io.fencegate.jdbc;
 
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.GuardedConnection;
 import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,7 +27,7 @@ final class OwnTransaction implements AutoCloseable {
 
     <T> T call(final HeldLock held, final FencedTransactions.Query<T> work) throws SQLException {
         begin(held);
-        final GuardedConnection guarded = new GuardedConnection(connection, table);
+        final GuardedConnection guarded = new GuardedConnection(table);
         final T result = work.run(guarded.proxy());
         guarded.checkNoSqlRefused();
         commit();

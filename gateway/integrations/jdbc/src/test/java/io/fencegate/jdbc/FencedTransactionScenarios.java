@@ -18,6 +18,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -219,20 +220,22 @@ abstract class FencedTransactionScenarios {
         }
     }
 
+    /** The work bypasses the guard, as a JPA provider does. */
     private long countAfterALateWrite(final FencedTransactions.Work end) throws Exception {
         final String name = newCounter();
+        final Connection connection = plain(SERIALIZABLE).getConnection();
         assertThrows(
                 SQLException.class,
-                () -> FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, name), guarded -> {
-                    final Connection connection = guarded.unwrap(Connection.class);
-                    try {
-                        end.run(connection);
-                    } catch (final SQLException swallowed) {
-                        execute(connection, "ROLLBACK");
-                    }
-                    assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
-                    execute(connection, "BEGIN", "UPDATE " + name + " SET n = -1", "COMMIT");
-                }));
+                () -> FencedTransactions.run(
+                        TestDatabase.dataSource(() -> connection), acquire(oldGate, name), guarded -> {
+                            try {
+                                end.run(connection);
+                            } catch (final SQLException swallowed) {
+                                execute(connection, "ROLLBACK");
+                            }
+                            assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
+                            execute(connection, "BEGIN", "UPDATE " + name + " SET n = -1", "COMMIT");
+                        }));
         return database.execute("SELECT n FROM " + name);
     }
 
@@ -258,6 +261,48 @@ abstract class FencedTransactionScenarios {
                 held,
                 connection -> execute(connection, update, "SAVEPOINT s", update, "ROLLBACK TO s"));
         assertEquals(6, increment(plain(SERIALIZABLE), held));
+    }
+
+    @Test
+    void everyRouteToTheDriversConnectionIsGuarded() throws Exception {
+        FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, newCounter()), connection -> {
+            final Statement statement = connection.createStatement();
+            assertEquals(statement, statement.executeQuery("SELECT 1").getStatement());
+            for (final Connection reached : List.of(
+                    connection.unwrap(Connection.class),
+                    connection.getMetaData().getConnection(),
+                    statement.unwrap(Statement.class).getConnection())) {
+                assertThrows(SQLException.class, reached::rollback);
+            }
+            try (Connection driver = DriverManager.getConnection(database.url())) {
+                assertFalse(connection.isWrapperFor(driver.getClass()));
+                assertThrows(SQLException.class, () -> connection.unwrap(driver.getClass()));
+                for (final Class<?> type : driver.getClass().getInterfaces()) {
+                    assertTrue(type.isInstance(connection.unwrap(type)));
+                }
+            }
+        });
+    }
+
+    @Test
+    void workThatFreesTheSessionsLocksDoesNotOverwriteItsSuccessor() throws Exception {
+        final String name = newCounter();
+        final boolean isPostgres = kind == TestDatabase.Kind.POSTGRESQL;
+        database.execute("CREATE PROCEDURE unlock_all() "
+                + (isPostgres ? "LANGUAGE sql AS 'SELECT pg_advisory_unlock_all()'" : "DO RELEASE_ALL_LOCKS()"));
+        final HeldLock old = acquire(oldGate, name);
+        assertThrows(
+                SQLException.class,
+                () -> FencedTransactions.run(plain(SERIALIZABLE), old, guarded -> {
+                    final Connection connection = guarded.unwrap(Connection.class);
+                    execute(connection, isPostgres ? "SELECT 1" : "SET autocommit = 1", "CALL unlock_all()");
+                    if (isPostgres) {
+                        assertThrows(SQLException.class, () -> execute(connection, "ROLLBACK"));
+                    }
+                    assertDoesNotThrow(() -> increment(plain(SERIALIZABLE), takeOver(name)));
+                    execute(connection, "UPDATE " + name + " SET n = -1", "COMMIT");
+                }));
+        assertEquals(1, database.execute("SELECT n FROM " + name));
     }
 
     @Test

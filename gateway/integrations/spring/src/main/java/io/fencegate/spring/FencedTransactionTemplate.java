@@ -4,6 +4,7 @@ import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.jdbc.FencedTransactions;
 import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.GuardedConnection;
 import io.fencegate.jdbc.internal.TransactionFence;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -122,7 +123,13 @@ public final class FencedTransactionTemplate implements SmartInitializingSinglet
                         "The transaction manager does not manage this DataSource, so its statements cannot be fenced.");
             }
             final boolean isLocal = !(transactions.getTransactionManager() instanceof JtaTransactionManager);
-            return JoinedFence.enter(dataSource, FenceTable.of(connection, isLocal), held);
+            final Connection target = GuardedConnection.targetOf(connection);
+            final FenceTable table = FenceTable.of(target, isLocal);
+            final TransactionFence fence = JoinedFence.enter(dataSource, table, held);
+            if (target == connection) {
+                BoundConnectionGuard.install(dataSource, table);
+            }
+            return fence;
         } catch (final SQLException failure) {
             throw JoinedFence.translate(failure);
         } finally {

@@ -11,9 +11,11 @@ import io.fencegate.client.connection.FencedLock;
 import io.fencegate.client.connection.FencedMutex;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.jdbc.internal.GuardedConnection;
 import io.fencegate.shedlock.FencegateLockProvider;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.TestDatabase;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,8 +33,11 @@ import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerA
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.NestedRuntimeException;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -94,6 +99,8 @@ class FencedTransactionTemplateTest {
                 aSnapshotMustHaveWhatTheWorkCommittedItself("COMMIT", "COMMIT RELEASE");
             }
             assertAll(
+                    () -> theBoundConnectionIsGuardedUntilTheTransactionEnds(kind),
+                    this::aConnectionThatWasBorrowedBeforeTheFenceStaysOpen,
                     this::workThatFailsAfterTheCommitIsRolledBack,
                     this::lateWorkThatCannotCommitIsReported,
                     () -> theCommitOfAnotherManagerDoesNotCommitTheWork(database),
@@ -103,6 +110,42 @@ class FencedTransactionTemplateTest {
                 noLockOutlastsTheCommit(source);
             }
         }
+    }
+
+    private void theBoundConnectionIsGuardedUntilTheTransactionEnds(final TestDatabase.Kind kind) {
+        final long before = count();
+        final String sql = kind == TestDatabase.Kind.POSTGRESQL
+                ? "ROLLBACK; SELECT pg_advisory_unlock_all(); UPDATE counter SET n = -1; COMMIT"
+                : "DO RELEASE_ALL_LOCKS()";
+        final DataAccessException refused = assertThrows(
+                DataAccessException.class,
+                () -> outer.executeWithoutResult(status -> {
+                    fenced.run(takeOver(), this::increment);
+                    assertThrows(DataAccessException.class, () -> jdbc.execute(sql));
+                }));
+        assertTrue(refused.getMessage().contains("must not send"), refused::getMessage);
+        assertEquals(before, count());
+    }
+
+    private void aConnectionThatWasBorrowedBeforeTheFenceStaysOpen() {
+        final long before = count();
+        final Connection used = outer.execute(status -> {
+            final Connection borrowed = DataSourceUtils.getConnection(jdbc.getDataSource());
+            fenced.run(takeOver(), this::increment);
+            DataSourceUtils.releaseConnection(borrowed, jdbc.getDataSource());
+            final Object savepoint = status.createSavepoint();
+            increment();
+            status.rollbackToSavepoint(savepoint);
+            return borrowed;
+        });
+        assertTrue(assertDoesNotThrow(used::isClosed));
+        assertEquals(before + 1, count());
+    }
+
+    /** Sends SQL as a JPA provider does, which has its own reference to the connection. */
+    private void executeUnguarded(final String sql) {
+        final Connection bound = DataSourceUtils.getConnection(jdbc.getDataSource());
+        new JdbcTemplate(new SingleConnectionDataSource(GuardedConnection.targetOf(bound), true)).execute(sql);
     }
 
     private void workThatFailsAfterTheCommitIsRolledBack() {
@@ -126,7 +169,7 @@ class FencedTransactionTemplateTest {
     /** Spring only logs what these callbacks throw, so the test calls them itself. */
     private void lateWorkThatCannotCommitIsReported() {
         final Consumer<TransactionStatus> work = status -> {
-            fenced.run(takeOver(), () -> jdbc.execute("ROLLBACK"));
+            fenced.run(takeOver(), () -> executeUnguarded("ROLLBACK"));
             final TransactionSynchronization exit =
                     TransactionSynchronizationManager.getSynchronizations().get(0);
             final IllegalStateException lost = assertThrows(
@@ -237,11 +280,11 @@ class FencedTransactionTemplateTest {
         assertThrows(
                 RuntimeException.class,
                 () -> fenced.run(takeOver(), () -> {
-                    jdbc.execute("ROLLBACK");
+                    executeUnguarded("ROLLBACK");
                     CompletableFuture.runAsync(() -> fenced.run(takeOver(), this::increment))
                             .join();
                     jdbc.update("UPDATE counter SET n = 100");
-                    jdbc.execute("COMMIT");
+                    executeUnguarded("COMMIT");
                 }));
         assertEquals(11, count());
     }
@@ -252,10 +295,10 @@ class FencedTransactionTemplateTest {
         final CompletableFuture<Void> begun = new CompletableFuture<>();
         final CompletableFuture<Long> snapshot = new CompletableFuture<>();
         final CompletableFuture<Void> earlier = CompletableFuture.runAsync(() -> fenced.run(takeOver(), () -> {
-            jdbc.execute(first);
+            executeUnguarded(first);
             begun.complete(null);
             jdbc.update("UPDATE counter SET n = ?", snapshot.join() + 1);
-            jdbc.execute(last);
+            executeUnguarded(last);
         }));
         CompletableFuture.anyOf(begun, earlier).join();
         assertThrows(

@@ -50,6 +50,9 @@ public abstract class FenceTable {
     /** Returns the first command in the work's SQL that could end the named locks, or null. */
     public abstract String unlockingCommand(String sql);
 
+    /** Throws if the work's SQL could commit without the named locks. {@code sql} is empty for a batch of any SQL. */
+    abstract void beforeExecution(String sql) throws SQLException;
+
     abstract String definition();
 
     /** Takes a named lock without waiting. It lasts at least until the transaction ends. */

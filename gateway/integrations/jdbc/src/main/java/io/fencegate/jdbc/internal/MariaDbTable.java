@@ -15,12 +15,21 @@ final class MariaDbTable extends FenceTable {
     /** All databases of a server share the names of locks. */
     private static final String KEY = "CONCAT('fencegate.', MD5(DATABASE()), '.', ?)";
 
+    private static final String IS_OWNER =
+            "SELECT IS_USED_LOCK(" + KEY.replace("DATABASE()", "?") + ") = CONNECTION_ID()";
     private static final String NONCE = "SELECT nonce FROM fencegate_fences WHERE resource = ?";
     private static final int NO_SUCH_THREAD = 1094;
     private static final Pattern RELEASE_ALL = Pattern.compile("(?i)\\bRELEASE_ALL_LOCKS\\s*\\(");
 
+    /** One statement that cannot commit unless auto-commit is on. Functions and triggers never can. */
+    private static final Pattern PLAIN = Pattern.compile("(?is)(?>[\\s(]|/\\*(?!M?!).*?\\*/)*+"
+            + "(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|WITH|SHOW|GET|SET\\s+@\\w+)\\b[^;]*+;?\\s*");
+
     private final Deque<Long> keysLocked = new ArrayDeque<>();
     private long nonceFound;
+
+    /** That of the locks, because the work may select another one for a while. */
+    private String database;
 
     MariaDbTable(final Connection connection) {
         super(connection);
@@ -34,6 +43,18 @@ final class MariaDbTable extends FenceTable {
     @Override
     public String unlockingCommand(final String sql) {
         return RELEASE_ALL.matcher(sql).find() ? "RELEASE_ALL_LOCKS" : null;
+    }
+
+    /** A procedure may have freed the locks. The driver learns of auto-commit from each response. */
+    @Override
+    void beforeExecution(final String sql) throws SQLException {
+        if (keysLocked.isEmpty() || PLAIN.matcher(sql).matches() && !connection.getAutoCommit()) {
+            return;
+        }
+        if (number(IS_OWNER, database, keysLocked.peek()) == 0) {
+            throw new SQLException("The work of a fenced transaction has freed the session's named locks, so it must"
+                    + " not commit. Use RELEASE_LOCK for its own locks, instead of RELEASE_ALL_LOCKS.");
+        }
     }
 
     /** A collation would make different names equal. */
@@ -53,7 +74,11 @@ final class MariaDbTable extends FenceTable {
     }
 
     @Override
-    void keepLock(final long key) {}
+    void keepLock(final long key) throws SQLException {
+        // A driver reports the database as either of them.
+        final String schema = connection.getSchema();
+        database = schema == null ? connection.getCatalog() : schema;
+    }
 
     @Override
     void stopKeepingLock() {}

@@ -32,6 +32,10 @@ final class PostgresTable extends FenceTable {
         return PostgresScript.firstTransactionEnd(sql);
     }
 
+    /** SQL cannot commit without an {@link #unlockingCommand}. */
+    @Override
+    void beforeExecution(final String sql) {}
+
     @Override
     public boolean isInTransaction() throws SQLException {
         return number("SELECT (pg_current_xact_id_if_assigned() IS NOT NULL)::int") != 0;

@@ -1,0 +1,161 @@
+package io.fencegate.jdbc.internal;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * The connection that the work gets. It refuses to end the transaction or its locks, and so do its statements, result
+ * sets and metadata, and what they unwrap to. Each has the interfaces of the object that it guards.
+ */
+public final class GuardedConnection {
+    private static final ClassValue<Class<?>[]> INTERFACES = new ClassValue<>() {
+        @Override
+        protected Class<?>[] computeValue(final Class<?> type) {
+            return supertypesOf(type)
+                    .filter(each -> each.isInterface() && !each.isSealed() && Modifier.isPublic(each.getModifiers()))
+                    .filter(each -> each.getModule().isExported(each.getPackageName()))
+                    .distinct()
+                    .toArray(Class<?>[]::new);
+        }
+    };
+
+    private final FenceTable table;
+    private final Connection guarded;
+
+    private volatile String commandRefused;
+
+    /** Guards the table's connection. */
+    public GuardedConnection(final FenceTable table) {
+        this.table = table;
+        guarded = (Connection) new Guard(table.connection, null, "").proxy;
+    }
+
+    /** Returns the connection that a proxy guards, or the argument if it is no such proxy. */
+    public static Connection targetOf(final Connection connection) {
+        return Proxy.isProxyClass(connection.getClass())
+                        && Proxy.getInvocationHandler(connection) instanceof Guard guard
+                ? (Connection) guard.target
+                : connection;
+    }
+
+    public Connection proxy() {
+        return guarded;
+    }
+
+    /** Work that has ignored the refusal of its {@code ROLLBACK} must not commit what it meant to undo. */
+    public void checkNoSqlRefused() throws SQLException {
+        if (commandRefused != null) {
+            throw refusal("send " + commandRefused);
+        }
+    }
+
+    private void checkSql(final String sql) throws SQLException {
+        final String command = table.unlockingCommand(sql);
+        if (command != null) {
+            commandRefused = command;
+            throw refusal("send " + command);
+        }
+    }
+
+    private static void checkConnectionCall(final String name, final Object argument) throws SQLException {
+        if ("commit".equals(name)
+                || "rollback".equals(name) && argument == null
+                || "setAutoCommit".equals(name) && Boolean.TRUE.equals(argument)) {
+            throw refusal("call " + name);
+        }
+    }
+
+    private static SQLException refusal(final String action) {
+        return new SQLException(
+                "The work of a fenced transaction must not " + action + ". Return to commit, or throw to roll back.");
+    }
+
+    private static Stream<Class<?>> supertypesOf(final Class<?> type) {
+        final Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(GuardedConnection::supertypesOf));
+    }
+
+    /** Intercepts the calls of one JDBC object. */
+    private final class Guard implements InvocationHandler {
+        private final Object target;
+        private final Guard parent;
+        private final String sqlPrepared;
+        private final Object proxy;
+
+        /** {@code parent} has returned the target, and is null for the connection. */
+        Guard(final Object target, final Guard parent, final String sqlPrepared) {
+            this.target = target;
+            this.parent = parent;
+            this.sqlPrepared = sqlPrepared;
+            proxy = Proxy.newProxyInstance(target.getClass().getClassLoader(), INTERFACES.get(target.getClass()), this);
+        }
+
+        @Override
+        public Object invoke(final Object self, final Method method, final Object[] arguments) throws Throwable {
+            final String name = method.getName();
+            final Object first = arguments == null ? null : arguments[0];
+            if ("equals".equals(name)) {
+                // Spring closes a connection that was borrowed before the fence, unless it equals the bound one.
+                return proxy == first || target.equals(first);
+            }
+            if (first instanceof Class<?> type && !type.isInterface()) {
+                if ("isWrapperFor".equals(name)) {
+                    return false;
+                }
+                if ("unwrap".equals(name)) {
+                    throw new SQLException("The work of a fenced transaction must not unwrap to a class, whose SQL"
+                            + " cannot be fenced: class=" + type.getName()
+                            + ". Use an interface, such as PGConnection.");
+                }
+            }
+            if (target instanceof Connection) {
+                checkConnectionCall(name, first);
+                if ("close".equals(name)) {
+                    return null;
+                }
+            }
+            final boolean isExecution = name.startsWith("exec");
+            String sql = sqlPrepared;
+            if ((isExecution || name.startsWith("prepare") || "addBatch".equals(name))
+                    && first instanceof String text) {
+                checkSql(text);
+                sql = text;
+            }
+            if (isExecution) {
+                table.beforeExecution(sql);
+            }
+            try {
+                return guard(method.invoke(target, arguments), method.getReturnType(), sql);
+            } catch (final InvocationTargetException failure) {
+                throw failure.getCause();
+            }
+        }
+
+        private Object guard(final Object result, final Class<?> declared, final String sql) {
+            if (!declared.isInterface() && declared != Object.class) {
+                return result;
+            }
+            for (Guard known = this; known != null; known = known.parent) {
+                if (known.target == result) {
+                    return known.proxy;
+                }
+            }
+            final boolean leadsToSql = result instanceof Connection
+                    || result instanceof Statement
+                    || result instanceof ResultSet
+                    || result instanceof DatabaseMetaData;
+            return leadsToSql ? new Guard(result, this, result instanceof Connection ? "" : sql).proxy : result;
+        }
+    }
+}
