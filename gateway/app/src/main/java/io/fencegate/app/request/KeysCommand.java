@@ -9,8 +9,8 @@ import io.fencegate.assembly.output.Formats;
 import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.UnsafeKeyException;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -18,7 +18,6 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -91,8 +90,10 @@ public final class KeysCommand extends ClientCommand {
     protected int execute(final FencegateClient client) {
         try {
             final LiveKeys live = client.keys().live();
-            printKeys(action == null ? live : client.keys().change(change(live)));
+            printKeys(action == null ? live : client.keys().change(change(live), isForced, secret()));
             return ExitCode.DONE.code();
+        } catch (final UnsafeKeyException unsafe) {
+            throw refusal(unsafe);
         } catch (final LeaseRefusedException refused) {
             throw new CommandException(
                     ExitCode.REFUSED,
@@ -114,22 +115,26 @@ public final class KeysCommand extends ClientCommand {
         final SealKey newest = find(own, live.fingerprints().get(0));
         if (action == Action.ADD) {
             find(own, fingerprint);
-            if (!live.fingerprints().contains(fingerprint)) {
-                requireKeyOnServers();
-            }
         }
         final long mac = Sealer.of(newest).change(action, fingerprint, live.revision());
         return new KeyChange(action, fingerprint, live.revision(), mac);
     }
 
-    private void requireKeyOnServers() {
+    private String secret() {
         final boolean isInSecretFile =
                 configuration.get(Settings.SEAL_KEY_FILE).equals(configuration.get(Settings.CLUSTER_SECRET_FILE));
-        final String secret = isInSecretFile ? ClusterSecret.fingerprint(configuration) : "";
-        // The check asks up to three groups of servers in turn.
-        final Duration timeout = Duration.ofNanos(timeoutNs() / 3);
-        new KeyCheck(Formats.fingerprint(fingerprint), secret, server -> StatusQuery.start(server, timeout))
-                .require(configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS), isForced);
+        return isInSecretFile ? ClusterSecret.fingerprint(configuration) : "";
+    }
+
+    private CommandException refusal(final UnsafeKeyException unsafe) {
+        final String verdict = unsafe.isMissing() ? "KEY_MISSING" : "KEY_UNCHECKED";
+        final String advice = unsafe.isMissing()
+                ? "copy the file there, and retry"
+                : "a node that lacks the key would exit, so pass --force only if you have copied it to every node";
+        return new CommandException(
+                ExitCode.REFUSED,
+                verdict + ": " + unsafe.details() + "; " + advice,
+                new JsonObject().put("verdict", verdict).put("fingerprint", Formats.fingerprint(fingerprint)));
     }
 
     private static SealKey find(final List<SealKey> keys, final long wanted) {

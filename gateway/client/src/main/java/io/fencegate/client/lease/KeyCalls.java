@@ -1,10 +1,13 @@
 package io.fencegate.client.lease;
 
+import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.core.grant.SealKey.Action;
+import java.time.Duration;
 
 /**
  * Blocking calls that list and rotate the sequencer's seal keys, identified by fingerprint.
@@ -14,10 +17,13 @@ import io.fencegate.client.session.lease.LeaseCommand;
 public final class KeyCalls {
     private final LeaseHandles handles;
     private final long clientId;
+    private final String endpoints;
 
-    KeyCalls(final LeaseHandles handles, final long clientId) {
+    /** {@code endpoints} are those of the sequencer, or empty if the client knows only proxies. */
+    KeyCalls(final LeaseHandles handles, final long clientId, final String endpoints) {
         this.handles = handles;
         this.clientId = clientId;
+        this.endpoints = endpoints;
     }
 
     /**
@@ -32,18 +38,63 @@ public final class KeyCalls {
     }
 
     /**
-     * Adds or retires a key. This is an operator call. A node that lacks an added key exits, and this call does not
-     * check the nodes' key files; {@code fencegate sequencer keys add} does.
+     * Adds or retires a key. This is an operator call. Before it adds a key, it asks the servers' status ports
+     * whether they have it, because a node that lacks a live key exits.
      *
      * @param change the change, signed with the newest live key
      * @return the live keys after the change
+     * @throws io.fencegate.client.error.UnsafeKeyException if a server lacks the key, or a node cannot be checked
      * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public LiveKeys change(final KeyChange change) {
+        return change(change, false);
+    }
+
+    /**
+     * Like {@link #change(KeyChange)}, for a deployment in which a node is down or has no reachable status port.
+     *
+     * @param change the change, signed with the newest live key
+     * @param isForced whether a node that cannot be checked is assumed to have the key
+     * @return the live keys after the change
+     */
+    public LiveKeys change(final KeyChange change, final boolean isForced) {
+        return change(change, isForced, "");
+    }
+
+    /**
+     * Internal: also checks nodes of earlier releases, which report only the hash of their secret file.
+     *
+     * @param change the change, signed with the newest live key
+     * @param isForced whether a node that cannot be checked is assumed to have the key
+     * @param secret the hash of a cluster's secret file that has the key, or empty
+     * @return the live keys after the change
+     */
+    public LiveKeys change(final KeyChange change, final boolean isForced, final String secret) {
+        if (change.action() == Action.ADD && mayBecomeLive(change)) {
+            requireOnServers(change.fingerprint(), isForced, secret);
+        }
         return call(
                 LeaseCommand.changeKey(clientId, handles.nextRequestId(), change),
                 String.format("key/%016x", change.fingerprint()));
+    }
+
+    /** Otherwise the sequencer refuses the change, and its verdict is the better explanation. */
+    private boolean mayBecomeLive(final KeyChange change) {
+        final LiveKeys live = live();
+        return change.revision() > live.revision()
+                || change.revision() == live.revision() && !live.fingerprints().contains(change.fingerprint());
+    }
+
+    private void requireOnServers(final long fingerprint, final boolean isForced, final String secret) {
+        // The check asks up to three groups of servers in turn.
+        final Duration timeout = Duration.ofNanos(handles.engine().times().callTimeoutNs() / 3);
+        new KeyCheck(
+                        String.format("%016x", fingerprint),
+                        secret,
+                        server -> StatusQuery.start(server, timeout),
+                        report -> handles.await(report::isDone))
+                .require(endpoints, isForced);
     }
 
     private LiveKeys call(final LeaseCommand command, final String subject) {

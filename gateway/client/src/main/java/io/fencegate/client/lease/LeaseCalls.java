@@ -358,7 +358,7 @@ public final class LeaseCalls implements AutoCloseable {
 
     /** {@return the seal key calls} */
     public KeyCalls keys() {
-        return new KeyCalls(handles, clientId);
+        return new KeyCalls(handles, clientId, link().directEndpoints());
     }
 
     /** {@return the calls for the registry of journals} */

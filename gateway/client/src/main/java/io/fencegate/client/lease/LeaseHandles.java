@@ -113,6 +113,16 @@ final class LeaseHandles implements AutoCloseable {
         }
     }
 
+    /** Polls the client until something ends that has a timeout of its own. */
+    void await(final BooleanSupplier isOver) {
+        thread.enterAlone();
+        try {
+            waits.uninterruptibly(isOver);
+        } finally {
+            thread.exit(true);
+        }
+    }
+
     boolean hasRoom(final Class<? extends LeaseTask> kind, final int limit) {
         handles.removeIf(LeaseTask::isOver);
         int count = 0;

@@ -95,7 +95,7 @@ final class LeaseWaits {
     }
 
     /** The flag is cleared meanwhile: Aeron cannot map a file on an interrupted thread, and so could not reconnect. */
-    private void uninterruptibly(final BooleanSupplier isOver) {
+    void uninterruptibly(final BooleanSupplier isOver) {
         boolean wasInterrupted = false;
         try {
             do {

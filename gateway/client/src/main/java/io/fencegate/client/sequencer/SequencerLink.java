@@ -102,6 +102,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         connection = new StandInSequencer(new EgressAdapter(engine.session()));
     }
 
+    /** Returns the sequencer's nodes, or an empty string if the link knows only proxies. */
+    public String directEndpoints() {
+        return relay == null ? settings.ingressEndpoints() : "";
+    }
+
     /** Makes an unused link reach the sequencer through a proxy. */
     public void useRelay(final RelayLink proxies) {
         relay = proxies;

@@ -12,6 +12,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.UnsafeKeyException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.LeaseKeeper;
 import io.fencegate.client.lease.LeaseListener;
@@ -94,6 +95,9 @@ class KeyRotationPathTest {
         final LeaseKeeper keeper = client.keep(lease, new Undisturbed());
         final FencedWriter writer = client.open(lease.grant());
         write(writer, 1);
+
+        assertThrows(UnsafeKeyException.class, () -> operator.keys().change(signed(Action.ADD, TWO, ONE, 1)));
+        assertEquals(List.of(ONE), keysOf(operator.keys().live()));
 
         all = List.of(ONE, TWO);
         live = all;
@@ -184,9 +188,10 @@ class KeyRotationPathTest {
                         TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(10)));
     }
 
+    /** These nodes have no status port. */
     private LiveKeys change(final Action action, final SealKey key, final SealKey by) {
         return operator.keys()
-                .change(signed(action, key, by, operator.keys().live().revision()));
+                .change(signed(action, key, by, operator.keys().live().revision()), true);
     }
 
     private static KeyChange signed(final Action action, final SealKey key, final SealKey by, final long revision) {

@@ -1,12 +1,10 @@
-package io.fencegate.app.request;
+package io.fencegate.client.lease;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
-import io.fencegate.assembly.output.JsonObject;
 import io.fencegate.client.connection.address.GatewayDiscovery;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusQuery;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.client.error.UnsafeKeyException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -31,27 +31,35 @@ final class KeyCheck {
     private final String fingerprint;
     private final String secret;
     private final Function<HostPort, CompletableFuture<StatusReport>> query;
+    private final Consumer<Future<?>> waiter;
 
-    /** {@code secret} is the hash of a cluster's secret file that has the key, or empty. */
+    /**
+     * Creates a check.
+     *
+     * @param secret the hash of a cluster's secret file that has the key, or empty
+     * @param waiter keeps the client's leases alive until a query has ended
+     */
     KeyCheck(
             final String fingerprint,
             final String secret,
-            final Function<HostPort, CompletableFuture<StatusReport>> query) {
+            final Function<HostPort, CompletableFuture<StatusReport>> query,
+            final Consumer<Future<?>> waiter) {
         this.fingerprint = fingerprint;
         this.secret = secret;
         this.query = query;
+        this.waiter = waiter;
     }
 
     /**
      * Returns if the key may be added.
      *
-     * @param endpoints some or all sequencer nodes; empty if the command knows only proxies
+     * @param endpoints some or all sequencer nodes; empty if the client knows only proxies
      * @param isForced whether a node that cannot be checked is assumed to have the key
-     * @throws CommandException REFUSED, with the servers that prevent it
+     * @throws UnsafeKeyException with the servers that prevent it
      */
     void require(final String endpoints, final boolean isForced) {
         if (endpoints.isEmpty()) {
-            unchecked.add("any node (a proxy does not report their keys; pass --url fencegate://HOSTS)");
+            unchecked.add("any node (a proxy does not report their keys; use the URL fencegate://HOSTS)");
         } else {
             final List<HostPort> nodes = allNodes(GatewayDiscovery.nodesOf(endpoints));
             nodes.forEach(this::ask);
@@ -61,15 +69,10 @@ final class KeyCheck {
             checkGateways(nodes);
         }
         if (!lacking.isEmpty()) {
-            throw refusal(
-                    "KEY_MISSING", "the key is not in the key file of ", lacking, "copy the file there, and retry");
+            throw new UnsafeKeyException(true, "the key is not in the key file of " + describe(lacking));
         }
         if (!unchecked.isEmpty() && !isForced) {
-            throw refusal(
-                    "KEY_UNCHECKED",
-                    "cannot check the key file of ",
-                    unchecked,
-                    "a node that lacks the key would exit, so pass --force only if you have copied it to every node");
+            throw new UnsafeKeyException(false, "cannot check the key file of " + describe(unchecked));
         }
     }
 
@@ -87,7 +90,7 @@ final class KeyCheck {
     private void checkNode(final int node, final HostPort address) {
         final String name = "sequencer node " + node + " at " + address;
         try {
-            final Map<String, String> process = ask(address).join().process();
+            final Map<String, String> process = await(address).join().process();
             final boolean hasSameSecret = !secret.isEmpty() && secret.equals(process.get("secret"));
             if (lacksKey(process)) {
                 lacking.add(name);
@@ -125,15 +128,17 @@ final class KeyCheck {
         return reports.computeIfAbsent(address, query);
     }
 
-    private Optional<StatusReport> reportOf(final HostPort address) {
-        return Optional.ofNullable(ask(address).exceptionally(failure -> null).join());
+    private CompletableFuture<StatusReport> await(final HostPort address) {
+        final CompletableFuture<StatusReport> report = ask(address);
+        waiter.accept(report);
+        return report;
     }
 
-    private CommandException refusal(
-            final String verdict, final String problem, final List<String> servers, final String advice) {
-        return new CommandException(
-                ExitCode.REFUSED,
-                verdict + ": " + problem + String.join(", ", servers) + ": fingerprint=" + fingerprint + "; " + advice,
-                new JsonObject().put("verdict", verdict).put("fingerprint", fingerprint));
+    private Optional<StatusReport> reportOf(final HostPort address) {
+        return Optional.ofNullable(await(address).exceptionally(failure -> null).join());
+    }
+
+    private String describe(final List<String> servers) {
+        return String.join(", ", servers) + ": fingerprint=" + fingerprint;
     }
 }

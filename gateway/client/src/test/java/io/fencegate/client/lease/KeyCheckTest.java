@@ -1,14 +1,13 @@
-package io.fencegate.app.request;
+package io.fencegate.client.lease;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.assembly.output.CommandException;
-import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.StatusReport;
+import io.fencegate.client.error.UnsafeKeyException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which status reports let a key be added. The command knows only the first of three nodes. */
+/** Which status reports let a key be added. The client knows only the first of three nodes. */
 class KeyCheckTest {
     private final Map<String, StatusReport> hosts = new HashMap<>();
     private String endpoints = "0=a:1";
@@ -37,8 +36,7 @@ class KeyCheckTest {
         report("c", "keys", "old");
         report("g", "keys", "");
 
-        assertRefused(
-                true, "KEY_MISSING: the key is not in the key file of sequencer node 2 at c:1, the gateway at g:2:");
+        assertRefused(true, "the key is not in the key file of sequencer node 2 at c:1, the gateway at g:2:");
     }
 
     @Test
@@ -52,7 +50,7 @@ class KeyCheckTest {
     @Test
     void anEarlierReleaseNeedsTheSameSecretFile() {
         report("b", "secret", "another");
-        assertRefused(false, "KEY_UNCHECKED: cannot check the key file of sequencer node 1");
+        assertRefused(false, "cannot check the key file of sequencer node 1");
 
         report("b", "secret", "ours");
         assertDoesNotThrow(() -> check(false));
@@ -62,7 +60,7 @@ class KeyCheckTest {
     void aProxyNeedsForce() {
         endpoints = "";
 
-        assertRefused(false, "--url fencegate://HOSTS");
+        assertRefused(false, "fencegate://HOSTS");
         assertDoesNotThrow(() -> check(true));
     }
 
@@ -73,13 +71,13 @@ class KeyCheckTest {
     }
 
     private void assertRefused(final boolean isForced, final String text) {
-        final CommandException refused = assertThrows(CommandException.class, () -> check(isForced));
-        assertEquals(ExitCode.REFUSED, refused.exitCode());
+        final UnsafeKeyException refused = assertThrows(UnsafeKeyException.class, () -> check(isForced));
+        assertEquals(text.startsWith("the key is not"), refused.isMissing());
         assertTrue(refused.getMessage().contains(text), refused.getMessage());
     }
 
     private void check(final boolean isForced) {
-        new KeyCheck("new", "ours", this::query).require(endpoints, isForced);
+        new KeyCheck("new", "ours", this::query, report -> {}).require(endpoints, isForced);
     }
 
     private CompletableFuture<StatusReport> query(final HostPort address) {
