@@ -282,8 +282,12 @@ public final class JournalBackup {
         if (partition.isPresent()) {
             files.add(partition.get());
         }
-        final Manifest manifest =
-                new Manifest(journalId, end.position(), files.files(), sequencerRules.apply(previousRules()));
+        final Manifest manifest = new Manifest(
+                journalId,
+                end.position(),
+                files.files(),
+                sequencerRules.apply(previousRules()),
+                System.currentTimeMillis());
         requireNotOlder(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);

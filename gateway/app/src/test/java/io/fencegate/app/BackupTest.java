@@ -9,10 +9,12 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.backup.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -159,6 +161,35 @@ class BackupTest {
         Files.createDirectory(backups.resolve("backup-000003"));
 
         assertEquals(33, stepOf(restoreWithoutSequencer("backup-000001", "first")));
+    }
+
+    @Test
+    void aRestoreIsAboveTheFloorsAndRecordsOfNewerBackups() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        final Path record = backups.resolve("backup-000001/restored");
+        final long first = stepOf(restoreWithoutSequencer("", "first"));
+        journal = backups.resolveSibling("first/journal");
+        assertEquals(0, backUp().exitCode());
+
+        Files.delete(record);
+        assertEquals(first + 4, stepOf(restoreWithoutSequencer("backup-000001", "second")));
+        Files.delete(record);
+        assertEquals(first + 8, stepOf(restoreWithoutSequencer("backup-000001", "third")));
+    }
+
+    @Test
+    void theTimeSinceABackupRaisesTheFloorWithoutARecordOfRestores() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        final Path backup = backups.resolve("backup-000001");
+        final long first = stepOf(restoreWithoutSequencer("", "first"));
+        Files.delete(backup.resolve("restored"));
+
+        final Manifest made = Manifest.read(backup);
+        final long earlierMs = made.timeMs() - TimeUnit.HOURS.toMillis(3);
+        Files.delete(backup.resolve("manifest"));
+        new Manifest(made.journalId(), made.position(), made.files(), made.sequencer(), earlierMs).write(backup);
+
+        assertEquals(first + 2, stepOf(restoreWithoutSequencer("", "second")));
     }
 
     @Test

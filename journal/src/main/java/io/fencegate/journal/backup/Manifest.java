@@ -19,8 +19,9 @@ import java.util.zip.CRC32C;
  * @param position of the last record
  * @param files by path within the journal
  * @param sequencer the sequencer's rules as lines of printable ASCII, which releases that do not know them skip
+ * @param timeMs when the backup was made, since the Unix epoch; 0 if its release did not record that
  */
-public record Manifest(long journalId, long position, Map<String, Content> files, List<String> sequencer) {
+public record Manifest(long journalId, long position, Map<String, Content> files, List<String> sequencer, long timeMs) {
     static final String FILE_NAME = "manifest";
 
     /** Enough for 200,000 segments. */
@@ -32,6 +33,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
     private static final Pattern HEAD = Pattern.compile(FORMAT + "journalId ([0-9a-f]{16})\nposition (\\d{1,18})\n");
     private static final Pattern FILE =
             Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*){0,8})$");
+    private static final Pattern TIME = Pattern.compile("(?m)^time (\\d{1,18})$");
     private static final Pattern SEQUENCER = Pattern.compile("(?m)^sequencer ([ -~]+)$");
 
     /** A file's length in bytes and its CRC-32C. */
@@ -66,11 +68,13 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 .forEach(line -> files.put(
                         line.group(3),
                         new Content(Long.parseLong(line.group(2)), HexFormat.fromHexDigits(line.group(1)))));
+        final Matcher time = TIME.matcher(body);
         return new Manifest(
                 HexFormat.fromHexDigitsToLong(head.group(1)),
                 Long.parseLong(head.group(2)),
                 files,
-                SEQUENCER.matcher(body).results().map(line -> line.group(1)).toList());
+                SEQUENCER.matcher(body).results().map(line -> line.group(1)).toList(),
+                time.find() ? Long.parseLong(time.group(1)) : 0);
     }
 
     /** Returns whether a directory has a file that starts like a manifest, even if the rest is damaged. */
@@ -90,6 +94,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
     public void write(final Path backup) throws IOException {
         final StringBuilder body =
                 new StringBuilder(FORMAT + "journalId " + HEX.toHexDigits(journalId) + "\nposition " + position + "\n");
+        body.append("time " + timeMs + "\n");
         files.forEach((path, content) ->
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
         sequencer.forEach(line -> body.append("sequencer " + line + "\n"));

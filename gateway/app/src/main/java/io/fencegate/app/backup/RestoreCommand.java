@@ -67,9 +67,6 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand extends ClientCommand {
     private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
 
-    /** A trial with an enormous {@code --floor} must not make the real restore use up the tokens. */
-    private static final long GIVEN_FLOOR_RECORDED_MAX = 1L << 62;
-
     @Parameters(paramLabel = "BACKUP", description = "One backup, or the TARGET of fencegate backup for the newest.")
     private Path backup;
 
@@ -155,7 +152,7 @@ public final class RestoreCommand extends ClientCommand {
                 restore.run(new Floor(floor), progress::update);
             }
             StoredJournal.in(journal.directory()).onRestored();
-            if (!isDrill && (floorText == null || floor < GIVEN_FLOOR_RECORDED_MAX)) {
+            if (!isDrill && (floorText == null || floor < BackupHistory.GIVEN_FLOOR_RECORDED_MAX)) {
                 new BackupHistory(restore.backup(), terminal()::printNotice).record(floor);
             }
             printResult(

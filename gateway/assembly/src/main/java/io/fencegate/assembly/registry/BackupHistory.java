@@ -1,8 +1,11 @@
 package io.fencegate.assembly.registry;
 
 import io.fencegate.assembly.output.FailureText;
+import io.fencegate.core.registry.BoundFloor;
 import io.fencegate.journal.JournalExtent;
+import io.fencegate.journal.JournalIdentity;
 import io.fencegate.journal.backup.Backups;
+import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.backup.RestoreRecord;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
@@ -20,6 +23,9 @@ import java.util.function.Consumer;
  * <p>Runs on the main thread.
  */
 public final class BackupHistory {
+    /** A trial with an enormous {@code --floor} must not make the real restore use up the tokens. */
+    public static final long GIVEN_FLOOR_RECORDED_MAX = 1L << 62;
+
     private final Path backup;
     private final Consumer<String> notices;
 
@@ -46,21 +52,40 @@ public final class BackupHistory {
         }
     }
 
-    /** Returns the highest floor of an earlier restore or fence of a newer backup, or 0. */
-    long tokenLater() {
+    /** Returns when the backup was made, since the Unix epoch, or 0 if that is unknown. */
+    long timeMs() {
         try {
-            return Math.max(RestoreRecord.read(backup), fenceOfNewer());
+            return Manifest.read(backup).timeMs();
         } catch (final IOException unusable) {
             warnIgnored(unusable);
-            return fenceOfNewer();
+            return 0;
         }
     }
 
-    private long fenceOfNewer() {
+    /** Returns the highest floor of an earlier restore, or fence or floor of a newer backup, or 0. */
+    long tokenLater() {
         final List<Path> series = series();
-        for (final Path newer : series.subList(0, series.indexOf(backup))) {
+        final int index = series.indexOf(backup);
+        long highest = tokenOfNewest(series.subList(0, index));
+        // This backup may have been read-only or absent when a restore was recorded.
+        for (final Path each : series.subList(0, index + 1)) {
             try {
-                return JournalExtent.of(Backups.journalOf(newer)).fenceHighest();
+                highest = Math.max(highest, RestoreRecord.read(each));
+            } catch (final IOException unusable) {
+                warnIgnored(unusable);
+            }
+        }
+        return highest;
+    }
+
+    /** A backup from just after a restore has that restore's floor, but no fence above it. */
+    private long tokenOfNewest(final List<Path> newestFirst) {
+        for (final Path newer : newestFirst) {
+            try {
+                final Path journal = Backups.journalOf(newer);
+                final long fence = JournalExtent.of(journal).fenceHighest();
+                final long floor = JournalIdentity.storedFloor(journal);
+                return floor < GIVEN_FLOOR_RECORDED_MAX || BoundFloor.is(floor) ? Math.max(fence, floor) : fence;
             } catch (final JournalCorruptException | JournalForeignException | UncheckedIOException unusable) {
                 warnIgnored(unusable);
             }

@@ -79,14 +79,14 @@ public final class NewFloor {
                 WAIT,
                 stored.partition(),
                 List.of(stored),
-                tokenAfter(journal, terminal),
+                evidenceOfBackup(stored, journal, terminal),
                 terminal::printNotice);
     }
 
     /** Returns a floor for a backup's journal whose sequencer was lost with it. */
     public static Floor withoutSequencer(final Path journal, final Terminal terminal) {
         final StoredJournal stored = StoredJournal.in(journal);
-        final FloorEvidence evidence = evidenceOf(List.of(stored), tokenAfter(journal, terminal));
+        final FloorEvidence evidence = evidenceOfBackup(stored, journal, terminal);
         terminal.printNotice(ESTIMATE + BOUND);
         return new Floor(requireReachable(BoundFloor.above(evidence.estimate(), new SecureRandom().nextLong())));
     }
@@ -131,7 +131,7 @@ public final class NewFloor {
             final Partition partition,
             final List<StoredJournal> survivors,
             final Consumer<String> notices) {
-        return fetch(registry, wait, partition, survivors, 0, notices);
+        return fetch(registry, wait, partition, survivors, evidenceOf(survivors, 0, 0), notices);
     }
 
     private static Floor fetch(
@@ -139,9 +139,8 @@ public final class NewFloor {
             final Duration wait,
             final Partition partition,
             final List<StoredJournal> survivors,
-            final long tokenLater,
+            final FloorEvidence evidence,
             final Consumer<String> notices) {
-        final FloorEvidence evidence = evidenceOf(survivors, tokenLater);
         final JournalEntry entry = new JournalEntry(partition, 0, 0, 0, "");
         final Optional<Standing> standing = look(registry, entry, wait);
         if (standing.isEmpty()) {
@@ -171,13 +170,21 @@ public final class NewFloor {
         return plan.bound() == 0 ? above(issued, plan.below()) : new Floor(plan.bound());
     }
 
-    private static long tokenAfter(final Path journalOfBackup, final Terminal terminal) {
-        return new BackupHistory(journalOfBackup.toAbsolutePath().getParent(), terminal::printNotice).tokenLater();
+    private static FloorEvidence evidenceOfBackup(
+            final StoredJournal stored, final Path journal, final Terminal terminal) {
+        final BackupHistory history = new BackupHistory(journal.toAbsolutePath().getParent(), terminal::printNotice);
+        return evidenceOf(List.of(stored), history.tokenLater(), history.timeMs());
     }
 
-    private static FloorEvidence evidenceOf(final List<StoredJournal> survivors, final long tokenLater) {
-        final long writtenMs =
-                survivors.stream().mapToLong(StoredJournal::lastRecordMs).max().orElse(0);
+    /** The last record only stands in for a backup's time: a deployment whose locks guard other stores writes none. */
+    private static FloorEvidence evidenceOf(
+            final List<StoredJournal> survivors, final long tokenLater, final long backupMs) {
+        final long writtenMs = backupMs != 0
+                ? backupMs
+                : survivors.stream()
+                        .mapToLong(StoredJournal::lastRecordMs)
+                        .max()
+                        .orElse(0);
         return new FloorEvidence(
                 survivors.stream().mapToLong(StoredJournal::tokenIssued).max().orElse(0),
                 survivors.stream().mapToLong(StoredJournal::storedFloor).max().orElse(0),

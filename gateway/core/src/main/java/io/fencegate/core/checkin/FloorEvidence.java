@@ -5,8 +5,9 @@ package io.fencegate.core.checkin;
  *
  * @param surviving the highest token that the journal and its directory know to have been issued, or 0
  * @param floorStored the journal's token floor, or 0
- * @param later the highest floor of an earlier restore of this backup, or fence of a newer backup, or 0
- * @param ageMs the time since the journal's last record; not positive if that is unknown, or a clock is wrong
+ * @param later the highest floor of an earlier restore of this backup, or fence or floor of a newer backup, or 0
+ * @param ageMs the time since the backup, or else the journal's last record; not positive if that is unknown, or
+ *     a clock is wrong
  */
 public record FloorEvidence(long surviving, long floorStored, long later, long ageMs) {
     /** Limits what a clock that is far ahead can use up. */
