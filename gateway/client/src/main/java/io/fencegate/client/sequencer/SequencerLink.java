@@ -153,6 +153,11 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         return connection.isConnected();
     }
 
+    /** Returns whether the leader has confirmed feature level 7. If not, the query precedes a later command. */
+    public boolean checkSharedSessions() {
+        return connection.checkSharedSessions();
+    }
+
     /** Forgets a refused login, and stops connecting until the next command or {@link #checkSession()}. */
     public void stopConnecting() {
         if (engine.isIdle()) {
