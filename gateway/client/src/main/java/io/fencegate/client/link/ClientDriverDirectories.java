@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 public final class ClientDriverDirectories {
 
     private static final String PREFIX = "fencegate-command-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
+    private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9a-f]{16}|[0-9a-f-]{36})");
     private static final long HEARTBEAT_STALE_MS = TimeUnit.SECONDS.toMillis(10);
     private static final long START_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(1);
 
@@ -35,8 +36,12 @@ public final class ClientDriverDirectories {
      * Returns the settings of a small driver in a new directory under {@code parent}, which should be in shared memory.
      */
     public static MediaDriver.Context newContext(final Path parent) {
+        // The path of the driver's socket is limited to about 100 bytes. Without it, the driver polls every
+        // millisecond.
+        final String name =
+                PREFIX + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
         final MediaDriver.Context context = new MediaDriver.Context()
-                .aeronDirectoryName(parent.resolve(PREFIX + UUID.randomUUID()).toString())
+                .aeronDirectoryName(parent.resolve(name).toString())
                 .dirDeleteOnShutdown(true);
         if (System.getProperty(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME) == null) {
             // 8,192 counters take 5 MiB with their labels. Aeron's default takes 40 MiB.

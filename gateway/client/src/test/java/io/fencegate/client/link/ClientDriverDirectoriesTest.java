@@ -49,6 +49,12 @@ class ClientDriverDirectoriesTest {
         assertEquals(1, ClientDriverDirectories.reclaim(parent));
     }
 
+    @Test
+    void theDoorbellFitsUnderAParentOfFiftyBytes() {
+        final Path socket = DoorbellAddress.ofDriver(next().toString()).socket().getPath();
+        assertTrue(parent.relativize(socket).toString().length() <= 50, socket::toString);
+    }
+
     private Path next() {
         return Path.of(ClientDriverDirectories.newContext(parent).aeronDirectoryName());
     }

@@ -5,7 +5,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Spins briefly after work and then sleeps on a {@link WakeSignal}. Every sleep has a timeout, which doubles from 1 ms
+ * Spins briefly after work and then sleeps on a {@link WakeSignal}. Every sleep has a timeout, which grows from 1 ms
  * on, so timers still run and a missed wake-up causes only a delay.
  *
  * <p>Not thread-safe; does not allocate.
@@ -22,6 +22,9 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
 
     /** A thread may rest once no wake-up has brought it work for this long. Clients bring some every second. */
     static final long REST_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A sleep is this many times as long as the wait so far. Each heartbeat starts the series again, so it is short. */
+    private static final int SLEEP_GROWTH = 4;
 
     private final WakeSignal signal;
     private final SpinPhase spin = new SpinPhase(Long.MAX_VALUE);
@@ -129,7 +132,7 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     private void sleep(final long waitedNs) {
         final long startNs = clock.nanoTime();
         final boolean rests = mayRest && sleepMaxMs == SLEEP_MAX_MS && startNs - activeNs > REST_AFTER_NS;
-        final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs), 1);
+        final long timeoutMs = Math.max(TimeUnit.NANOSECONDS.toMillis(waitedNs) * SLEEP_GROWTH, 1);
         final boolean isWoken = signal.await(Math.min(timeoutMs, rests ? REST_MAX_MS : sleepMaxMs));
         final long endNs = clock.nanoTime();
         final boolean isShort = isWoken && waitedNs + endNs - startNs < spinMaxNs;

@@ -29,11 +29,11 @@ class WakeIdleStrategyTest implements WakeSignal {
     }
 
     @Test
-    void sleepsDoubleUpToTheLimitAndBeginAgainAfterAWakeUp() {
+    void sleepsGrowUpToTheLimitAndBeginAgainAfterAWakeUp() {
         idle(1);
         nowNs += 1_000;
-        idle(9);
-        assertEquals(List.of("arm", "1", "1", "2", "4", "8", "16", "20", "20"), calls);
+        idle(5);
+        assertEquals(List.of("arm", "1", "4", "20", "20"), calls);
         assertTrue(idle.hasTimedOut());
 
         calls.clear();
