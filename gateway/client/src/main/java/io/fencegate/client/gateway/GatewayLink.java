@@ -46,8 +46,8 @@ public final class GatewayLink implements AutoCloseable {
     private static final long CLOCK_AGE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
     private static final long LINK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Idle holders reconnect within this many of their proxy's load delays, so that renewals and writes go first. */
-    private static final int DEFERRAL_DELAYS = 16;
+    /** Idle holders reconnect after one to three times this many load delays, so that renewals and writes go first. */
+    private static final int DEFERRAL_DELAYS = 8;
 
     private final WriterSessions writers = new WriterSessions();
     private final SessionPort disconnected = new Disconnected();
@@ -247,6 +247,9 @@ public final class GatewayLink implements AutoCloseable {
         final int workCount = pollSession(nowNs) + writers.work(nowNs, port());
         if (address.relayed() != null && !isIdle()) {
             address.relayed().link().plan().onPending();
+            if (isSessionRequested || !writers.areAllResting()) {
+                address.relayed().link().plan().onCallerWaiting();
+            }
         }
         return workCount;
     }
@@ -317,8 +320,9 @@ public final class GatewayLink implements AutoCloseable {
             } else {
                 backoff.onFailure(nowNs);
             }
-            isReconnectDeferred = address.loadDelayNs() > 0 && writers.haveAllRecords();
-            deferredUntilNs = timer.realNs() + JITTER.draw(DEFERRAL_DELAYS * address.loadDelayNs());
+            final long deferralNs = DEFERRAL_DELAYS * address.loadDelayNs();
+            isReconnectDeferred = deferralNs > 0;
+            deferredUntilNs = timer.realNs() + deferralNs + JITTER.draw(2 * deferralNs);
             CloseHelper.close(session);
             session = null;
             return workCount + 1;

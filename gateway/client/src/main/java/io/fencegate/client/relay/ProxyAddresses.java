@@ -53,6 +53,10 @@ public record ProxyAddresses(
         return new ProxyAddresses(order, hasTls, authorities, certificate, key);
     }
 
+    ProxyAddresses onlyFirst() {
+        return new ProxyAddresses(proxies.subList(0, 1), hasTls, authorities, certificate, key);
+    }
+
     /** Returns the address of one proxy, as {@code host:port}. */
     String name(final int index) {
         return nameOf(proxies.get(index));

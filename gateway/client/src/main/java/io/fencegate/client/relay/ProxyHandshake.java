@@ -16,16 +16,12 @@ import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Connects a socket, logs in with the proxy's Redis commands, and starts the relay. It blocks until interrupted. */
 final class ProxyHandshake implements AutoCloseable {
     private static final int LINE_LENGTH_MAX = 8 * 1024;
     private static final int QUOTED_LENGTH_MAX = 300;
-
-    /** Limits the TLS handshakes that compute at once. Hundreds would take the cores from the threads that renew locks. */
-    private static final Semaphore CORES = new Semaphore(Runtime.getRuntime().availableProcessors());
 
     private final Selector selector = Selector.open();
     private final ProxySocket socket;
@@ -129,7 +125,7 @@ final class ProxyHandshake implements AutoCloseable {
         socket.output.room(request.size()).put(request.toByteArray());
         socket.output.onAdded(request.size());
 
-        boolean isFlushed = exchange(false);
+        boolean isFlushed = socket.flush();
         // Only the waits for the proxy count, not the time for which this JVM loads classes or waits for a core.
         long deadlineNs = System.nanoTime() + limitNs;
         for (String line = takeLine(); ; line = takeLine()) {
@@ -139,27 +135,9 @@ final class ProxyHandshake implements AutoCloseable {
             }
             await(SelectionKey.OP_READ | (isFlushed ? 0 : SelectionKey.OP_WRITE), deadlineNs);
             final long readyNs = System.nanoTime();
-            isFlushed = exchange(true);
+            socket.receive();
+            isFlushed = socket.flush();
             deadlineNs += System.nanoTime() - readyNs;
-        }
-    }
-
-    /** Returns whether all output was sent. */
-    private boolean exchange(final boolean receives) throws IOException {
-        boolean hasCore = false;
-        try {
-            hasCore = socket.isHandshaking() && CORES.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS);
-            if (receives) {
-                socket.receive();
-            }
-            return socket.flush();
-        } catch (final InterruptedException cancelled) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the client was closed");
-        } finally {
-            if (hasCore) {
-                CORES.release();
-            }
         }
     }
 

@@ -15,6 +15,9 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -22,12 +25,16 @@ import javax.net.ssl.SSLHandshakeException;
 import org.agrona.CloseHelper;
 
 /**
- * Tries each proxy once, until one relays. It runs on a thread of its own, because name lookups and TLS handshakes are
+ * Tries each proxy once, until one relays. It runs on another thread, because name lookups and TLS handshakes are
  * slow. The client's thread reads the results once {@link #isDone()}.
  */
 final class ProxySearch {
+    private static final Executor THREADS =
+            new SearchThreads(8 * Runtime.getRuntime().availableProcessors(), TimeUnit.MILLISECONDS.toNanos(100));
+
     private final Set<String> problems = new LinkedHashSet<>();
-    private final Thread thread = new Thread(this::run, "fencegate-proxy-search");
+    private final FutureTask<Void> task = new FutureTask<>(this::run, null);
+    private final CountDownLatch done = new CountDownLatch(1);
     private final ProxyAddresses addresses;
     private final Login login;
     private final List<Integer> expected;
@@ -44,7 +51,6 @@ final class ProxySearch {
     private boolean mayPass;
     private boolean areAllDifferent = true;
     private boolean isCancelled;
-    private volatile boolean isDone;
 
     /**
      * Starts the search.
@@ -68,18 +74,17 @@ final class ProxySearch {
         this.index = first;
         this.expected = expected;
         this.timeoutNs = timeoutNs;
-        thread.setDaemon(true);
-        thread.start();
+        THREADS.execute(task);
     }
 
     boolean isDone() {
-        return isDone;
+        return done.getCount() == 0;
     }
 
     /** Waits for the end, the time limit or an interrupt. */
     void await(final long limitNs) {
         try {
-            TimeUnit.NANOSECONDS.timedJoin(thread, limitNs);
+            done.await(limitNs, TimeUnit.NANOSECONDS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -125,27 +130,31 @@ final class ProxySearch {
     /** Ends the search, and closes the socket that it has found or will find. */
     synchronized void cancel() {
         isCancelled = true;
-        thread.interrupt();
+        task.cancel(true);
         CloseHelper.quietClose(socket);
     }
 
     private void run() {
         try {
-            tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
-            secret = login.secrets().next();
-            final int count = addresses.proxies().size();
-            for (int tried = 0; tried < count && !thread.isInterrupted() && !tryProxy(); tried++) {
-                index = (index + 1) % count;
-            }
+            tryProxies();
         } catch (final RuntimeException | Error failure) {
             areAllDifferent = false;
             mayPass = failure instanceof OutOfMemoryError;
             problems.add(failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString());
         } finally {
-            isDone = true;
+            done.countDown();
             if (sleeper != null) {
                 sleeper.wake();
             }
+        }
+    }
+
+    private void tryProxies() {
+        tls = addresses.hasTls() ? TlsContexts.of(addresses) : null;
+        secret = login.secrets().next();
+        final int count = addresses.proxies().size();
+        for (int tried = 0; tried < count && !task.isCancelled() && !tryProxy(); tried++) {
+            index = (index + 1) % count;
         }
     }
 
@@ -156,7 +165,7 @@ final class ProxySearch {
                     new ArrayList<>(Arrays.asList(InetAddress.getAllByName(proxy.getHostString())));
             // Spreads clients over the addresses of one name, and keeps a silent one from always being first.
             Collections.shuffle(hosts);
-            return hosts.stream().anyMatch(host -> !thread.isInterrupted() && tryHost(proxy, host));
+            return hosts.stream().anyMatch(host -> !task.isCancelled() && tryHost(proxy, host));
         } catch (final UnknownHostException unknown) {
             onProblem("the host name does not resolve", true);
             return false;

@@ -37,11 +37,6 @@ class ProxySocket implements AutoCloseable {
         return true;
     }
 
-    /** Returns whether sending and receiving may involve public-key cryptography. */
-    boolean isHandshaking() {
-        return false;
-    }
-
     static int requireOpen(final int lengthRead) throws EOFException {
         if (lengthRead < 0) {
             throw new EOFException("the proxy closed the connection");

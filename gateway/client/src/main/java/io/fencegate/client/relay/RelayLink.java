@@ -51,6 +51,7 @@ public final class RelayLink implements AutoCloseable {
     private final SocketWait sleeper;
     private final ProxyAddresses addresses;
     private final ProxyAddresses searchOrder;
+    private final ProxyChoice choice;
     private final Login login;
 
     private BooleanSupplier isServerMissed = () -> false;
@@ -67,15 +68,17 @@ public final class RelayLink implements AutoCloseable {
     /** The number of searches in a row in which all proxies had other partitions or members. */
     private volatile int mismatches;
 
-    private int next;
     private long stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
     private long outageMaxNs = OUTAGE_FIRST_NS;
     private long idleNs = System.nanoTime() - REPEAT_NS;
+    private long reconnectNs = idleNs;
     private long connectedNs;
     private long checkedNs = idleNs;
     private long servedNs;
     private boolean wasServerMissed;
     private long pastEvents;
+    private boolean isIdle;
+    private boolean isReturning;
     private boolean isInCycle;
     private boolean isClosed;
 
@@ -92,6 +95,7 @@ public final class RelayLink implements AutoCloseable {
         this.addresses = addresses;
         this.searchOrder = addresses.inSearchOrder();
         this.login = login;
+        choice = new ProxyChoice(addresses.proxies().size(), RelayLink::randomUpTo);
     }
 
     /**
@@ -172,12 +176,17 @@ public final class RelayLink implements AutoCloseable {
      * @param quietNs the time since {@link #events()} has changed
      */
     public long prepareSleep(final long nowNs, final long quietNs) {
+        isIdle = !plan.hasCaller();
         if (isConnected()) {
             plan.wakeWithin(connection.prepareSleep(nowNs));
         } else if (search == null && !isClosed) {
-            plan.wakeWithin(backoff.leftNs(nowNs));
+            reconnectNs = isIdle ? reconnectNs : nowNs;
+            plan.wakeWithin(Math.max(reconnectNs - nowNs, backoff.leftNs(nowNs)));
         }
-        if (!isConnected() || wasServerMissed || isServerMissed.getAsBoolean()) {
+        if (connection == null && isIdle && loadDelayNs() > 0) {
+            plan.dropTick();
+            plan.wakeWithin(loadDelayNs());
+        } else if (!isConnected() || wasServerMissed || isServerMissed.getAsBoolean()) {
             plan.onPending();
         }
         return plan.end(nowNs, quietNs, loadDelayNs());
@@ -214,23 +223,40 @@ public final class RelayLink implements AutoCloseable {
 
     private void supervise(final long nowNs) {
         if (connection != null && connection.loss() != null) {
-            problem = new IOException("lost the proxy: " + connection.loss().getMessage());
-            replaceConnection(null);
-            if (nowNs - connectedNs > RETRY_LONGEST_NS) {
-                backoff.onSuccess();
-            }
-            backoff.onFailure(nowNs + randomUpTo(loadDelayNs() / 4));
+            onLost(nowNs);
         }
         if (search == null) {
-            if ((connection == null || isOutageLong(nowNs)) && backoff.mayTry(nowNs)) {
-                search = new ProxySearch(
-                        searchOrder, login, next, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper);
+            if ((connection == null || isOutageLong(nowNs)) && backoff.mayTry(nowNs) && nowNs - reconnectNs >= 0) {
+                startSearch(searchOrder, choice.first(connection != null, loadDelayNs()));
+            } else if (connection != null && isIdle && choice.takeReturn(nowNs, loadDelayNs())) {
+                startSearch(searchOrder.onlyFirst(), 0);
             }
         } else if (search.isDone()) {
             final ProxySearch ended = search;
             search = null;
-            onSearchEnded(ended, nowNs);
+            if (!isReturning) {
+                onSearchEnded(ended, nowNs);
+            } else if (ended.socket() != null && (isIdle || connection == null)) {
+                moveTo(ended, nowNs);
+            } else {
+                ended.cancel();
+            }
         }
+    }
+
+    private void onLost(final long nowNs) {
+        problem = new IOException("lost the proxy: " + connection.loss().getMessage());
+        replaceConnection(null);
+        if (nowNs - connectedNs > RETRY_LONGEST_NS) {
+            backoff.onSuccess();
+        }
+        backoff.onFailure(nowNs + randomUpTo(loadDelayNs() / 16));
+        reconnectNs = nowNs + plan.reconnectDelayNs(nowNs, loadDelayNs());
+    }
+
+    private void startSearch(final ProxyAddresses proxies, final int first) {
+        isReturning = proxies != searchOrder;
+        search = new ProxySearch(proxies, login, first, memberCounts(), stepTimeoutNs, loadDelayNs(), sleeper);
     }
 
     private boolean isOutageLong(final long nowNs) {
@@ -272,17 +298,21 @@ public final class RelayLink implements AutoCloseable {
         } else if (hasConnection && (ended.greeting().equals(greeting) || !isServerMissed.getAsBoolean())) {
             ended.cancel();
         } else {
-            disconnect("the client has moved to another proxy");
-            replaceConnection(new RelayConnection(ended.socket(), heartbeats, sleeper));
-            connectedNs = nowNs;
-            greeting = ended.greeting();
-            secret = ended.secret();
-            login.secrets().onAccepted(secret, LoginPlace.SEQUENCER);
-            next = (ended.index() + 1) % addresses.proxies().size();
-            stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
-            failedSearch = null;
-            problem = null;
+            moveTo(ended, nowNs);
         }
+    }
+
+    private void moveTo(final ProxySearch found, final long nowNs) {
+        disconnect("the client has moved to another proxy");
+        replaceConnection(new RelayConnection(found.socket(), heartbeats, sleeper));
+        connectedNs = nowNs;
+        greeting = found.greeting();
+        secret = found.secret();
+        login.secrets().onAccepted(secret, LoginPlace.SEQUENCER);
+        choice.onConnected(found.index(), nowNs);
+        stepTimeoutNs = STEP_TIMEOUT_FIRST_NS;
+        failedSearch = null;
+        problem = null;
     }
 
     /** Reconnects if there is another secret than the connection's, which the sequencer has refused. */

@@ -13,16 +13,22 @@ public final class SleepPlan {
     private static final long TICK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int LOAD_DELAY_DIVISOR = 6;
 
+    /** With the default TTL, this maps the time until a renewal onto the longest load delay. */
+    private static final int RECONNECT_DIVISOR = 3;
+
     private long limitNs;
     private boolean isPending;
+    private boolean hasCaller;
     private boolean hasEnded;
     private long wakeNs;
+    private long renewalNs = System.nanoTime();
 
     SleepPlan() {}
 
     void start() {
         limitNs = Heartbeats.IDLE_INTERVAL_NS;
         isPending = false;
+        hasCaller = false;
     }
 
     public void wakeWithin(final long durationNs) {
@@ -32,6 +38,30 @@ public final class SleepPlan {
     /** Notes that a response, a session or a retry is awaited. */
     public void onPending() {
         isPending = true;
+    }
+
+    /** Notes that the client has more to do than to keep its locks. */
+    public void onCallerWaiting() {
+        hasCaller = true;
+    }
+
+    boolean hasCaller() {
+        return hasCaller;
+    }
+
+    /** Notes when the next renewal is due. */
+    public void onRenewalDue(final long dueNs) {
+        renewalNs = dueNs;
+    }
+
+    /** Returns the pause after a proxy's loss, by which its clients reach the next in the order of their leases' ends. */
+    long reconnectDelayNs(final long nowNs, final long loadDelayNs) {
+        return Math.max(0, Math.min((renewalNs - nowNs) / RECONNECT_DIVISOR, loadDelayNs));
+    }
+
+    /** Drops the tick, for a client that can do nothing until it has a proxy. */
+    void dropTick() {
+        isPending = false;
     }
 
     /** Returns the length of the sleep. {@code quietNs} is the time since the last frame. */

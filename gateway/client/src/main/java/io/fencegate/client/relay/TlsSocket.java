@@ -24,7 +24,6 @@ final class TlsSocket extends ProxySocket {
     private final SSLEngine engine;
     private ByteBuffer received = ByteBuffer.allocate(RECEIVED_LENGTH_INITIAL);
     private ByteBuffer encrypted;
-    private boolean hasSentOutput;
 
     TlsSocket(final SocketChannel channel, final SSLContext context, final InetSocketAddress proxy) {
         super(channel);
@@ -35,11 +34,6 @@ final class TlsSocket extends ProxySocket {
         engine.setSSLParameters(parameters);
         encrypted =
                 ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).flip();
-    }
-
-    @Override
-    boolean isHandshaking() {
-        return !hasSentOutput;
     }
 
     @Override
@@ -86,7 +80,6 @@ final class TlsSocket extends ProxySocket {
         final SSLEngineResult result = engine.wrap(output.first(CHUNK_LENGTH), encrypted.clear());
         encrypted.flip();
         output.skip(result.bytesConsumed());
-        hasSentOutput |= result.bytesConsumed() > 0;
         if (result.getStatus() == Status.BUFFER_OVERFLOW && encrypted.capacity() < BUFFER_LENGTH_MAX) {
             encrypted = ByteBuffer.allocate(BUFFER_LENGTH_MAX).flip();
             return true;

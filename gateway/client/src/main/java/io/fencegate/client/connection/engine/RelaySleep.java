@@ -4,6 +4,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.relay.RelayLink;
 import io.fencegate.client.relay.SleepPlan;
 import io.fencegate.client.relay.SocketWait;
+import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.engine.EngineTimers;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseSession;
@@ -95,6 +96,9 @@ final class RelaySleep {
         final SleepPlan plan = link.plan();
         for (int i = 0; i < tasks.size(); i++) {
             plan.wakeWithin(tasks.get(i).quietNs(nowNs));
+            if (!tasks.get(i).isResting()) {
+                plan.onCallerWaiting();
+            }
             if (!tasks.get(i).awaitsOnlyGrants()) {
                 plan.onPending();
             }
@@ -109,7 +113,13 @@ final class RelaySleep {
     private void planLeases(final SleepPlan plan, final long nowNs) {
         final LeaseEngine engine = loop.sequencer().engine();
         final LeaseSession session = engine.session();
-        plan.wakeWithin(EngineTimers.quietNs(engine, nowNs));
+        final long quietNs = EngineTimers.quietNs(engine, nowNs);
+        plan.wakeWithin(quietNs);
+        plan.onRenewalDue(session.size() > 0 ? nowNs : nowNs + quietNs);
+        if (session.size() > session.unanswered()) {
+            // A longer sleep would not count in full towards the repeats of a queued acquire.
+            plan.wakeWithin(PatientClock.STEP_MAX_NS);
+        }
         if (session.unanswered() > 0) {
             plan.onPending();
         }

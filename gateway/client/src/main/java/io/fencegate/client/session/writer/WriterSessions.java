@@ -128,11 +128,6 @@ public final class WriterSessions {
         return busy.isEmpty() && awaitingRoom.isEmpty() && awaitingOpen.isEmpty();
     }
 
-    /** {@return whether each writer knows of a record, which keeps its fence from being reclaimed without a session} */
-    public boolean haveAllRecords() {
-        return all().stream().allMatch(writer -> writer.offsetNext() > 0);
-    }
-
     /** Runs one duty cycle, and returns the work count. */
     public int work(final long nowNs, final SessionPort port) {
         timeNs = nowNs;

@@ -38,7 +38,6 @@ class WriterSessionsTest {
 
         final WriterSession busy = all.get(100);
         assertTrue(writers.areAllResting());
-        assertFalse(writers.haveAllRecords());
         offer(busy, "a");
         assertFalse(writers.areAllResting(), "a write needs a session at once");
         port.takeSent();

@@ -1,0 +1,49 @@
+package io.fencegate.client.relay;
+
+import io.fencegate.client.session.Jitter;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Chooses the proxy at which a client's search starts. The first in its order is its preferred one. Clients of a busy
+ * proxy return there, or restarts would gather them all on one host. Not thread-safe.
+ */
+final class ProxyChoice {
+    /** A client's load delay reaches this only if its TTLs leave the time to move on from a proxy that is cut off. */
+    static final long RETURN_LOAD_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A client tries to return after one to three times this long. */
+    static final long RETURN_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final int count;
+    private final Jitter jitter;
+    private int current = -1;
+    private long returnNs;
+
+    ProxyChoice(final int count, final Jitter jitter) {
+        this.count = count;
+        this.jitter = jitter;
+    }
+
+    void onConnected(final int index, final long nowNs) {
+        current = index;
+        postponeReturn(nowNs);
+    }
+
+    /** Returns the index to try first. A client that is still connected, but reaches no server, tries each in turn. */
+    int first(final boolean isConnected, final long loadDelayNs) {
+        return !isConnected && loadDelayNs > 0 && current > 0 ? 0 : (current + 1) % count;
+    }
+
+    /** Returns true if an idle client should now try its preferred proxy, and then not again for a while. */
+    boolean takeReturn(final long nowNs, final long loadDelayNs) {
+        if (current <= 0 || nowNs - returnNs < 0) {
+            return false;
+        }
+        postponeReturn(nowNs);
+        return loadDelayNs >= RETURN_LOAD_DELAY_NS;
+    }
+
+    private void postponeReturn(final long nowNs) {
+        returnNs = nowNs + RETURN_PAUSE_NS + jitter.draw(2 * RETURN_PAUSE_NS);
+    }
+}
