@@ -45,6 +45,7 @@ final class Relay {
     /** What the client's last probe has asked for, or 0 before the first. */
     private int silenceMs;
 
+    private boolean isLastRequestForSequencer;
     private boolean isProbed;
     private int announcedDelayMs;
 
@@ -58,7 +59,11 @@ final class Relay {
     int onInput() throws FramingException {
         int requests = 0;
         for (; input.hasFrame(); input.remove()) {
-            requests += onFrame(find(input.streamId())) ? 1 : 0;
+            final RelayedStream stream = find(input.streamId());
+            if (onFrame(stream)) {
+                requests++;
+                isLastRequestForSequencer = stream != null && stream.target.kind() == StreamKind.SEQUENCER;
+            }
             if (output.length() > OUTPUT_LENGTH_MAX) {
                 throw new FramingException("the client does not read");
             }
@@ -207,6 +212,11 @@ final class Relay {
 
     int silenceMaxMs() {
         return Math.max(silenceMs, RelayProtocol.SILENCE_MIN_MS);
+    }
+
+    /** The shared session knows when it expects the response to such a request. */
+    boolean isLastRequestForSequencer() {
+        return isLastRequestForSequencer;
     }
 
     /** Whether the client may be waiting for a grant, an event or a record. */

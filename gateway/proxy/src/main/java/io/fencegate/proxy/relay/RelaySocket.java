@@ -172,7 +172,8 @@ final class RelaySocket extends ChannelInboundHandlerAdapter implements ChannelF
             relay.shrink();
         }
         // Only after a single request, such as a renewal, does output prove that no response is left.
-        final boolean isWaiting = relay.mayBeWaiting() || !isIdle && (hasNewRequest || requestsInSeries > 1);
+        final boolean awaitsGateway = hasNewRequest && !relay.isLastRequestForSequencer();
+        final boolean isWaiting = relay.mayBeWaiting() || !isIdle && (awaitsGateway || requestsInSeries > 1);
         if (!isClosed) {
             count(relay.memory() + writingLength, isWaiting);
         }

@@ -32,6 +32,9 @@ final class ClientStream implements Upstream {
     int unsentRenewals;
     int inFlight;
 
+    /** When it last had a message from its client, or a new session. */
+    long activeNs;
+
     /** The client's last {@code Identify}. */
     DirectBuffer identify = Messages.IDENTIFY_NOBODY;
 
@@ -46,6 +49,7 @@ final class ClientStream implements Upstream {
     private String endReason;
     private long connectedNs;
     private boolean hasConnected;
+    private boolean hasSentSinceFrame;
     private boolean isSignOfLifeDue;
     private boolean isBlocked;
     private boolean isClosed;
@@ -86,6 +90,7 @@ final class ClientStream implements Upstream {
 
     @Override
     public boolean trySend(final DirectBuffer buffer, final int offset, final int length) {
+        hasSentSinceFrame = true;
         isBlocked = !isClosed && !session.tryAccept(this, buffer, offset, length);
         return !isBlocked;
     }
@@ -98,11 +103,14 @@ final class ClientStream implements Upstream {
         }
     }
 
-    /** Makes the client send its pending commands, waits and watches. */
+    /** Makes the client send its pending commands, waits and watches. A connected client without any is left asleep. */
     void onConnected(final long nowNs) {
-        hasConnected = true;
         connectedNs = nowNs;
-        addFrame(RelayProtocol.CONNECTED, 0);
+        activeNs = nowNs;
+        if (!hasConnected || !requests.isEmpty()) {
+            addFrame(RelayProtocol.CONNECTED, 0);
+        }
+        hasConnected = true;
     }
 
     /** Copies a message for the client. It may end the stream instead. */
@@ -117,6 +125,7 @@ final class ClientStream implements Upstream {
     }
 
     private int addFrame(final byte type, final int length) {
+        hasSentSinceFrame = false;
         isSignOfLifeDue = false;
         if (unread == null) {
             unread = new FrameQueue();
@@ -126,12 +135,15 @@ final class ClientStream implements Upstream {
         return unread.add(type, 0, length);
     }
 
-    /** Sends a sign of life if the client has waited since the previous tick, so that it keeps its stream. */
+    /**
+     * Sends a sign of life if the client has waited since the previous tick, so that it keeps its stream. One is enough
+     * until it tries to send again, because only that starts its timer.
+     */
     void onTick() {
         if (isSignOfLifeDue) {
             deliver(Messages.SIGN_OF_LIFE);
         } else {
-            isSignOfLifeDue = unread == null && inFlight + unsent.size() > 0;
+            isSignOfLifeDue = (hasSentSinceFrame || isBlocked) && unread == null && inFlight + unsent.size() > 0;
         }
     }
 

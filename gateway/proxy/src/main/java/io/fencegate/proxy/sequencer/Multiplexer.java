@@ -52,6 +52,9 @@ final class Multiplexer {
     /** The last {@code Identify} of this epoch, or null. */
     private DirectBuffer identify;
 
+    /** The number of renewals that wait for the next tick. While there are any, nothing else is unsent. */
+    private int heldRenewals;
+
     private long streamsOpened;
     private long nowNs;
     private long tickedNs;
@@ -82,6 +85,8 @@ final class Multiplexer {
 
     /** Takes a client's message. Returns false if it has to wait until the stream has sent an earlier one. */
     boolean tryAccept(final ClientStream stream, final DirectBuffer buffer, final int offset, final int length) {
+        final long silenceNs = nowNs - stream.activeNs;
+        stream.activeNs = nowNs;
         command.wrap(buffer, offset, length);
         if (!Messages.hasFields(command, ID_FIELDS)) {
             stream.deliver(Messages.refusal(new Request.Key(0, 0), LeaseVerdict.MALFORMED));
@@ -95,8 +100,13 @@ final class Multiplexer {
             // It would affect the other streams of the session.
             stream.deliver(Messages.refusal(key, LeaseVerdict.MALFORMED));
         } else if (known == null) {
-            return tryAdd(new Request(key, Messages.copyOf(command), stream));
+            final Request request = new Request(key, Messages.copyOf(command), stream);
+            final boolean isHeld =
+                    queue.unsentCount() == heldRenewals && RenewalBatch.mayHold(request, silenceNs, streams.size());
+            heldRenewals = isHeld ? heldRenewals + 1 : 0;
+            return tryAdd(request);
         } else if (known.command.equals(command)) {
+            heldRenewals = 0;
             requests.onRepeat(known, stream);
         } else {
             stream.deliver(Messages.refusal(key, LeaseVerdict.REQUEST_MISMATCH));
@@ -124,6 +134,7 @@ final class Multiplexer {
         nowNs = timeNs;
         if (nowNs - tickedNs >= TICK_NS) {
             tickedNs = nowNs;
+            heldRenewals = 0;
             if (!queue.isEmpty()) {
                 streams.forEach(ClientStream::onTick);
             }
@@ -134,6 +145,9 @@ final class Multiplexer {
         }
         final int window = detacher.isSupported() ? SendQueue.WINDOW : SendQueue.SMALL_WINDOW;
         int count = detacher.send(outlet, nowNs);
+        if (heldRenewals > 0) {
+            return count;
+        }
         for (Request next = queue.peek(window); next != null && trySend(next); next = queue.peek(window)) {
             queue.onSent(next, nowNs);
             count++;
@@ -250,7 +264,7 @@ final class Multiplexer {
 
     /** Whether there is a command to send, or a response or event to expect. */
     boolean hasRequests() {
-        return !requests.isEmpty();
+        return requests.size() > heldRenewals;
     }
 
     /** Whether new streams need another session. */

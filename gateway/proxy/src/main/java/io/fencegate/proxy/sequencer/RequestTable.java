@@ -35,8 +35,8 @@ final class RequestTable {
         return requests.get(key);
     }
 
-    boolean isEmpty() {
-        return requests.isEmpty();
+    int size() {
+        return requests.size();
     }
 
     void add(final Request request) {

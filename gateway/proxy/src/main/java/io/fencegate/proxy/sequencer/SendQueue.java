@@ -25,6 +25,7 @@ final class SendQueue {
     private final Set<Request> inFlight = new LinkedHashSet<>();
     private final Backlog backlog;
     private long turns;
+    private int unsentCount;
 
     SendQueue(final Backlog backlog) {
         this.backlog = backlog;
@@ -35,6 +36,7 @@ final class SendQueue {
         final ClientStream stream = request.owner;
         if (request.sender == null && stream.unsent.add(request)) {
             stream.unsentRenewals += request.isRenewal() ? 1 : 0;
+            unsentCount++;
             backlog.add(request);
             schedule(stream);
         }
@@ -67,6 +69,7 @@ final class SendQueue {
         final ClientStream stream = request.owner;
         if (stream.unsent.remove(request)) {
             stream.unsentRenewals -= request.isRenewal() ? 1 : 0;
+            unsentCount--;
             backlog.remove(request);
             schedule(stream);
             stream.onRoom();
@@ -86,6 +89,10 @@ final class SendQueue {
     /** Returns the request that has been in flight the longest, or null. */
     Request oldestInFlight() {
         return inFlight.isEmpty() ? null : inFlight.iterator().next();
+    }
+
+    int unsentCount() {
+        return unsentCount;
     }
 
     boolean isEmpty() {

@@ -210,7 +210,7 @@ class MultiplexerTest {
         session.onDisconnected();
         final StreamClient late = new StreamClient(9, session::open);
         waiting.renew(1);
-        for (int tick = 0; tick < 4; tick++) {
+        for (int tick = 0; tick < 12; tick++) {
             nowNs += Multiplexer.TICK_NS;
             expectSent();
         }
@@ -218,9 +218,35 @@ class MultiplexerTest {
         assertFalse(idle.isReady() || late.isReady());
 
         session.onNewEpoch();
-        List.of(waiting, idle, late).forEach(client -> client.expect("connected"));
+        List.of(waiting, late).forEach(client -> client.expect("connected"));
+        assertFalse(idle.isReady(), "a new leader wakes only the clients that must repeat something");
         waiting.renew(1);
         expectSent("Detach 0", "Renew 7/1");
+    }
+
+    @Test
+    void periodicRenewalsOfManyStreamsWaitForTheNextTickOrCommand() {
+        final long ttlMs = RenewalBatch.TTL_MIN_MS;
+        final List<StreamClient> idle = LongStream.range(100, 100 + RenewalBatch.STREAMS_MIN)
+                .mapToObj(this::open)
+                .toList();
+        nowNs += RenewalBatch.SILENCE_MIN_NS;
+        expectSent();
+
+        idle.get(0).renew(1, ttlMs);
+        idle.get(1).renew(1, ttlMs);
+        expectSent();
+        assertFalse(session.hasRequests(), "the event loop may sleep meanwhile");
+        nowNs += Multiplexer.TICK_NS;
+        expectSent("Renew 100/1", "Renew 101/1");
+
+        idle.get(2).renew(1, ttlMs);
+        idle.get(3).renew(1, ttlMs - 1);
+        idle.get(4).renew(1, ttlMs);
+        expectSent("Renew 102/1", "Renew 103/1", "Renew 104/1");
+
+        open(7).renew(1, ttlMs);
+        expectSent("Renew 7/1");
     }
 
     @Test

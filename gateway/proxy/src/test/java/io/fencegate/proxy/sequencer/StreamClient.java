@@ -79,7 +79,11 @@ final class StreamClient implements Upstream.Listener {
     }
 
     boolean renew(final long requestId) {
-        return send(LeaseCommand.renew(requestId, new Grant("held", 1, id, 1000, 0), 1000));
+        return renew(requestId, 1000);
+    }
+
+    boolean renew(final long requestId, final long ttlMs) {
+        return send(LeaseCommand.renew(requestId, new Grant("held", 1, id, ttlMs, 0), ttlMs));
     }
 
     void release(final long requestId, final String name) {
