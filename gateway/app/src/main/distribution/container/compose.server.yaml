@@ -12,7 +12,7 @@ x-server: &server
   <<: *container
   command: [server, --node, hostname]
   restart: unless-stopped
-  stop_grace_period: 60s
+  stop_grace_period: 180s
   shm_size: 1g
   mem_limit: 2g
   depends_on:

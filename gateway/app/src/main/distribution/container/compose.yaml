@@ -18,7 +18,7 @@ x-client-settings: &client-settings
 x-server: &server
   <<: *container
   restart: unless-stopped
-  stop_grace_period: 60s
+  stop_grace_period: 180s
   shm_size: 512m
   mem_limit: 1536m
   depends_on:

@@ -11,9 +11,12 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,7 @@ final class EventLoop implements AutoCloseable {
     private final Thread thread = new FastThreadLocalThread(this::run, "proxy-loop");
     private final ManualIoEventLoop sockets = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final CountDownLatch moved = new CountDownLatch(1);
     private final Backend backend;
     private final Connections connections;
     private final Relays relays;
@@ -41,6 +45,8 @@ final class EventLoop implements AutoCloseable {
     private long waitNs = PollSchedule.NO_WAIT;
     private volatile long housekeepingNs;
     private volatile String unreachableServer;
+    private GradualClose gradualClose;
+    private volatile boolean isMovingClients;
     private volatile boolean isStopping;
 
     private EventLoop(
@@ -98,6 +104,12 @@ final class EventLoop implements AutoCloseable {
         return unreachableServer;
     }
 
+    boolean moveClients(final Duration wait) throws InterruptedException {
+        isMovingClients = true;
+        sockets.wakeup();
+        return !isRunning() || moved.await(wait.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     @Override
     public void close() {
         isStopping = true;
@@ -110,6 +122,9 @@ final class EventLoop implements AutoCloseable {
         try {
             while (!isStopping) {
                 doWork();
+                if (isMovingClients) {
+                    closeGradually();
+                }
             }
             drain();
         } catch (final Throwable thrown) {
@@ -147,6 +162,16 @@ final class EventLoop implements AutoCloseable {
     private void readBackend() {
         backend.publish(counters);
         unreachableServer = backend.unreachableServer();
+    }
+
+    private void closeGradually() {
+        if (gradualClose == null) {
+            gradualClose = new GradualClose(
+                    Stream.concat(relays.closers(), connections.closers()).toList(), clock.nanoTime());
+        }
+        if (gradualClose.poll(clock.nanoTime())) {
+            moved.countDown();
+        }
     }
 
     private void drain() {

@@ -11,6 +11,7 @@ import io.fencegate.proxy.relay.Relays;
 import io.fencegate.proxy.tls.TlsServer;
 import io.netty.util.ResourceLeakDetector;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
@@ -96,6 +97,21 @@ public final class Proxy implements AutoCloseable {
      */
     public String unreachableServer() {
         return loop.unreachableServer();
+    }
+
+    /**
+     * Starts to close the current connections one by one, so that their clients move to other proxies. The proxy keeps
+     * serving and listening, because a client may have no other. Repeat the call until it returns true.
+     *
+     * @return false if too many connections for {@link #close()} are left after the wait
+     */
+    public boolean moveClients(final Duration wait) {
+        try {
+            return loop.moveClients(wait);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
     }
 
     /** Stops listening, cancels the waits, lets the running commands finish briefly, and closes everything. */

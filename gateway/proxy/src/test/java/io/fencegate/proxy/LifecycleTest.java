@@ -15,11 +15,31 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How the proxy and its connections start and end, and what becomes of their calls and leases. */
 class LifecycleTest extends ProxyFixture {
     private static final Acquired LEASE = new Acquired("t", 7, 0);
+
+    @Test
+    void aProxyThatMovesItsClientsClosesTheOldestAndKeepsServing() throws IOException {
+        launch();
+        final List<RawClient> crowd = new ArrayList<>();
+        for (int i = 0; i < GradualClose.AT_ONCE + 2; i++) {
+            crowd.add(connect());
+            assertEquals("+PONG", crowd.get(i).call("PING"));
+        }
+
+        assertTrue(proxy.moveClients(Duration.ofMinutes(1)));
+
+        crowd.get(0).expectEnd();
+        crowd.get(1).expectEnd();
+        assertEquals("+PONG", crowd.get(2).call("PING"));
+        assertEquals("+PONG", connect().call("PING"), "a client may have no other proxy");
+    }
 
     @Test
     void aWaiterThatDisconnectsIsNoticed() throws IOException {

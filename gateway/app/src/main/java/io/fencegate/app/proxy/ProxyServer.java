@@ -23,6 +23,7 @@ import io.fencegate.proxy.metrics.ProxyCounter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -128,6 +129,7 @@ public final class ProxyServer {
         publish();
         components.addTask(() -> follow(target));
         components.addTask(this::publish);
+        components.addDrain(this::moveClients);
         return address();
     }
 
@@ -207,6 +209,14 @@ public final class ProxyServer {
         } else {
             ProcessHalt.halt(ExitCode.IMPOSSIBLE, "role=proxy", cause);
         }
+    }
+
+    private boolean moveClients() {
+        if (proxy == null || proxy.moveClients(Duration.ofSeconds(1))) {
+            return true;
+        }
+        warn("the proxy closes its connections gradually; a second signal stops it at once");
+        return false;
     }
 
     private void stopAfterFailure() {

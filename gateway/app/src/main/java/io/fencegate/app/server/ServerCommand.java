@@ -175,6 +175,10 @@ public abstract class ServerCommand implements Callable<Integer> {
                 components.runTasks();
             }
             ServerLog.writeLater(Level.INFO, role + " is stopping");
+            while (!components.drain()) {
+                shutdown.restartTimeout();
+                components.runChecks();
+            }
         }
     }
 

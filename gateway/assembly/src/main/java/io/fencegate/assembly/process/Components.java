@@ -30,6 +30,7 @@ public final class Components implements AutoCloseable {
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
+    private final List<BooleanSupplier> drains = new ArrayList<>();
     private final Set<Path> counters = ConcurrentHashMap.newKeySet();
     private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
     private final BooleanSupplier isShutdownRequested;
@@ -63,6 +64,16 @@ public final class Components implements AutoCloseable {
     /** Runs the tasks, in the order in which they were added. */
     public void runTasks() {
         tasks.forEach(Runnable::run);
+    }
+
+    /** Adds a step that precedes a requested shutdown. It waits for about a second at most, and returns true when done. */
+    public void addDrain(final BooleanSupplier drain) {
+        drains.add(drain);
+    }
+
+    /** Continues the steps that precede a shutdown, and returns whether all are done. */
+    public boolean drain() {
+        return drains.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
     /** Records where a component has its counters: a media driver's directory, or the link to a proxy's file. */

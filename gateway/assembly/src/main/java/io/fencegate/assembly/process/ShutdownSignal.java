@@ -23,6 +23,7 @@ public final class ShutdownSignal implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private boolean isSignalled;
     private long signalledNs;
+    private volatile long deadlineNs;
 
     private ShutdownSignal() {}
 
@@ -78,6 +79,11 @@ public final class ShutdownSignal implements AutoCloseable {
         return requested.getCount() == 0;
     }
 
+    /** Gives the command the whole time to close its components again. */
+    public void restartTimeout() {
+        deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_TIMEOUT_SECONDS);
+    }
+
     /** Reports that all components are closed, which cancels the watchdog. */
     @Override
     public void close() {
@@ -96,6 +102,7 @@ public final class ShutdownSignal implements AutoCloseable {
         }
         isSignalled = true;
         signalledNs = System.nanoTime();
+        restartTimeout();
         requested.countDown();
         final Thread watchdog = new Thread(this::haltUnlessClosed, "end-of-role");
         watchdog.setDaemon(true);
@@ -104,9 +111,11 @@ public final class ShutdownSignal implements AutoCloseable {
 
     private void haltUnlessClosed() {
         try {
-            if (!closed.await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                ProcessHalt.abandon();
-                Runtime.getRuntime().halt(TERMINATED);
+            while (!closed.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                if (System.nanoTime() - deadlineNs >= 0) {
+                    ProcessHalt.abandon();
+                    Runtime.getRuntime().halt(TERMINATED);
+                }
             }
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 
 /** All connections of a proxy: admits them, gives them turns, and enforces the limits that they share. */
@@ -97,6 +98,15 @@ public final class Connections {
             listener.close();
         }
         all.forEach(Connection::drain);
+    }
+
+    /** Returns an action for each connection that closes it once its running calls have replied. */
+    public Stream<Runnable> closers() {
+        return all.stream().map(connection -> () -> {
+            if (all.contains(connection)) {
+                connection.drain();
+            }
+        });
     }
 
     public boolean isEmpty() {

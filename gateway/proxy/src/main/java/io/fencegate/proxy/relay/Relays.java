@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.concurrent.NanoClock;
 
@@ -177,6 +178,11 @@ public final class Relays {
     /** Returns whether a server's response is expected soon. */
     public boolean isAwaitingResponse() {
         return expectsResponse;
+    }
+
+    /** Returns an action for each connection that closes it. */
+    public Stream<Runnable> closers() {
+        return all.stream().map(socket -> socket::close);
     }
 
     /** Closes all connections. Their clients send what is unanswered to another proxy. */
