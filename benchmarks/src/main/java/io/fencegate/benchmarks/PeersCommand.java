@@ -109,8 +109,9 @@ final class PeersCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "STEP[=N]",
             description = "Run these steps in order on one cluster. With their defaults, they are: connect=2000,"
-                    + " redis=8000 and udp=20 clients; idle=10 seconds; kill=1, kill-follower=1 and restart=1 times;"
-                    + " election=1000 candidates; churn=900 seconds; bulk=4 writers; burst=40000 acquires.")
+                    + " redis=8000 and udp=20 clients; idle=10 seconds; kill=1, kill-follower=1, freeze=1 and"
+                    + " restart=1 times; election=1000 candidates; churn=900 seconds; bulk=4 writers;"
+                    + " burst=40000 acquires.")
     private List<String> fleet;
 
     @Option(

@@ -65,7 +65,7 @@ final class Fleet {
         if (needsBaseline && baseline == null) {
             baseline = measureUsage(BASELINE_S);
         }
-        results.addRelative(group + ": connect, lock and write", group.connect(count), "s", 1.5);
+        results.addRelative(group + ": connect and lock", group.connect(count), "s", 1.5);
         clients += count;
     }
 
@@ -79,7 +79,7 @@ final class Fleet {
             if (step.kind() == FleetStep.Kind.RESTART) {
                 restartAll();
             } else {
-                kill(step.kind() == FleetStep.Kind.KILL);
+                kill(step.kind() != FleetStep.Kind.KILL_FOLLOWER, step.kind() == FleetStep.Kind.FREEZE);
             }
         }
     }
@@ -96,7 +96,7 @@ final class Fleet {
     }
 
     /** The host stays down until every client has been served without it. Successive kills take the leaders in turn. */
-    private void kill(final boolean isLeader) throws Exception {
+    private void kill(final boolean isLeader, final boolean isSilent) throws Exception {
         final List<Integer> leaders = awaitReady();
         final int host = isLeader
                 ? leaders.get(kills++ % leaders.size())
@@ -104,16 +104,21 @@ final class Fleet {
                         .filter(other -> !leaders.contains(other))
                         .min()
                         .orElseThrow();
-        final String what = groups + (isLeader ? " leader" : " follower") + " killed: ";
+        final String what = groups + (isLeader ? " leader" : " follower") + (isSilent ? " frozen: " : " killed: ");
         results.print("killing host " + host);
         final long killedNs = System.nanoTime();
-        servers.kill(host);
+        if (isSilent) {
+            servers.suspend(host);
+        } else {
+            servers.kill(host);
+        }
         long lost = countLost("write");
         if (lost == 0) {
             results.addRelative(what + "all have written", FleetResults.secondsSince(killedNs), "s", 1.5);
         }
         lost += countLost("confirm");
         results.print("starting host " + host);
+        servers.kill(host);
         servers.restart(host);
         awaitReady();
         results.addLost(what + "lost", lost + countLostAfterTtl(killedNs));

@@ -21,6 +21,7 @@ public record FleetStep(Kind kind, int size) {
         IDLE(10),
         KILL(1),
         KILL_FOLLOWER(1),
+        FREEZE(1),
         RESTART(1),
         ELECTION(1_000),
         CHURN(900),
@@ -38,7 +39,7 @@ public record FleetStep(Kind kind, int size) {
         }
 
         boolean needsClients() {
-            return this == IDLE || this == KILL || this == KILL_FOLLOWER || this == RESTART;
+            return this == IDLE || this == KILL || this == KILL_FOLLOWER || this == FREEZE || this == RESTART;
         }
 
         @Override

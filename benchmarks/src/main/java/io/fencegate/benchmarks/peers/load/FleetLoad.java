@@ -22,7 +22,7 @@ import java.util.function.Function;
  * the number of clients that did not finish in time, and their errors, separated by tabs.
  *
  * <ul>
- *   <li>{@code connect N}: that many more clients connect, lock and write
+ *   <li>{@code connect N}: that many more clients connect and lock
  *   <li>{@code write}, {@code confirm}: each client does that; the figure counts lost locks, whose clients are closed
  *   <li>{@code churn SECONDS}: short-lived clients connect, lock, write and close; the figure counts those that failed
  *   <li>{@code close}: closes all clients
@@ -87,7 +87,7 @@ public final class FleetLoad {
     private Result connect(final int count) throws InterruptedException {
         // A failed attempt may have left its lock taken, so each has a new name.
         final String prefix = "fleet-" + ProcessHandle.current().pid() + "-";
-        final Callable<Boolean> task = () -> clients.add(connectAndWrite(prefix + names.getAndIncrement()));
+        final Callable<Boolean> task = () -> clients.add(factory.connect(prefix + names.getAndIncrement()));
         return runAll(Collections.nCopies(count, task), CONNECT_FAILURES_MAX);
     }
 

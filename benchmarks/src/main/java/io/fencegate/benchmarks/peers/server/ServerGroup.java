@@ -116,6 +116,11 @@ public final class ServerGroup implements AutoCloseable {
         return processes.stream().allMatch(ServerProcess::isAlive);
     }
 
+    /** Suspends a member with SIGSTOP, so that its connections stay open and silent. */
+    public void suspend(final int member) throws IOException, InterruptedException {
+        processes.get(member).signal("STOP");
+    }
+
     /** Ends a member with SIGKILL. */
     public void kill(final int member) {
         processes.get(member).kill();

@@ -19,6 +19,10 @@ import java.util.function.Predicate;
 public final class ServerProcess implements AutoCloseable {
     private static final long START_DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long STOP_DEADLINE_S = 10;
+
+    /** As in the systemd unit of {@code fencegate server}, which moves its clients first. */
+    private static final long RESTART_STOP_DEADLINE_S = 180;
+
     private static final int CONNECT_MS = 500;
     private static final long PAUSE_MS = 20;
 
@@ -100,6 +104,10 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Stops the server if it still runs, and starts another in its directory without waiting. The old log is kept. */
     ServerProcess restart(final List<String> command) throws IOException {
+        process.destroy();
+        process.onExit()
+                .completeOnTimeout(process, RESTART_STOP_DEADLINE_S, TimeUnit.SECONDS)
+                .join();
         close();
         process.onExit().join();
         Files.move(log, log.resolveSibling("server-" + process.pid() + ".log"));
