@@ -2,13 +2,15 @@ package io.fencegate.cluster.login;
 
 import io.fencegate.cluster.aeron.ConsensusSessions;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Makes a leader close the sessions of principals that its credentials no longer have. The other members learn of that
- * from the log, so their own credentials never affect the replicated state.
+ * Makes a leader close the sessions of principals that its credentials no longer have, and the anonymous ones that
+ * date from before logins were required. The other members learn of that from the log, so their own credentials never
+ * affect the replicated state.
  *
  * <p>The consensus thread.
  */
@@ -38,7 +40,8 @@ public final class RemovedPrincipals implements LongConsumer {
     }
 
     private void closeIfRemoved(final Long sessionId, final Principal principal) {
-        if (credentials.book().lacks(principal)) {
+        final CredentialBook book = credentials.book();
+        if (book.lacks(principal) || !principal.isNamed() && !book.isEmpty()) {
             sessions.close(sessionId);
         }
     }

@@ -29,6 +29,7 @@ class SharedSessionsTest {
     private static final Login BOB = Login.of("bob", SECRET);
     private static final long WAIT_MS = 600_000;
 
+    private static volatile boolean requiresLogins = true;
     private static SecuredServers servers;
 
     private final SharedSessions sessions = new SharedSessions(servers.clientConfig());
@@ -39,7 +40,7 @@ class SharedSessionsTest {
                 SECRET.getBytes(UTF_8), new byte[LoginVerifier.SALT_LENGTH], LoginVerifier.ITERATIONS_MIN);
         final CredentialBook book =
                 CredentialBook.NONE.with(ALICE.principal(), verifier).with(BOB.principal(), verifier);
-        servers = new SecuredServers(directory, 1, () -> book, () -> book);
+        servers = new SecuredServers(directory, 1, () -> requiresLogins ? book : CredentialBook.NONE, () -> book);
     }
 
     @AfterAll
@@ -49,6 +50,7 @@ class SharedSessionsTest {
 
     @AfterEach
     void close() {
+        requiresLogins = true;
         sessions.close();
     }
 
@@ -88,6 +90,17 @@ class SharedSessionsTest {
         await(open(Login.NONE, 1), "LOGIN_REQUIRED");
         await(open(Login.of("alice", "not her secret at all"), 1), "WRONG_CREDENTIALS");
         alice.expect();
+    }
+
+    @Test
+    void anAnonymousSessionEndsOnceLoginsAreRequired() {
+        requiresLogins = false;
+        final StreamClient earlier = connect(Login.NONE, 21);
+
+        requiresLogins = true;
+
+        await(earlier, "LOGIN_REQUIRED");
+        await(open(Login.NONE, 22), "LOGIN_REQUIRED");
     }
 
     @Test
