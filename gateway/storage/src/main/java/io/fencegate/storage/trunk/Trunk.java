@@ -37,6 +37,7 @@ public final class Trunk extends FrameReader {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     final TrunkPublisher publisher;
+    final SendTurns turns;
     final StreamLogins logins;
     final SessionLimits limits;
 
@@ -84,6 +85,7 @@ public final class Trunk extends FrameReader {
         this.logins = logins;
         this.limits = limits;
         publisher = new TrunkPublisher(responses);
+        turns = new SendTurns(() -> publisher.room() > 0);
     }
 
     /** Returns whether a new client's requests are those of a trunk. */
@@ -99,6 +101,7 @@ public final class Trunk extends FrameReader {
 
     int doWork(final long cycleNs, final boolean isServing) {
         nowNs = cycleNs;
+        turns.onDutyCycle();
         final long position = responses.position();
         int work = end == null ? poll(FRAGMENTS_PER_CYCLE) : 0;
         if ((isStateDue || isServing != wasServing) && trySend(TrunkProtocol.STATE, 0, isServing ? 1 : 0)) {
@@ -182,6 +185,23 @@ public final class Trunk extends FrameReader {
         }
     }
 
+    int pendingLogins() {
+        return loggingIn.size();
+    }
+
+    /** It does not wait until the close is sent, because the other end may not be reading. */
+    void evictOldestLogin() {
+        if (!loggingIn.isEmpty()) {
+            final TrunkStream oldest = loggingIn.iterator().next();
+            if (oldest.isScheduled) {
+                scheduled.remove(oldest);
+            }
+            oldest.discard();
+            remove(oldest);
+            trySend(TrunkProtocol.CLOSE, oldest.id, Verdict.SESSION_LIMIT.code());
+        }
+    }
+
     @Override
     protected void onBroken() {
         disconnect(SessionEnd.FRAMES_BROKEN);
@@ -211,7 +231,7 @@ public final class Trunk extends FrameReader {
         return hasEnded;
     }
 
-    /** Ends the streams with long queues of which nothing was read since a time. Their clients send again. */
+    /** Ends the streams with long queues, or without a login, that were not read since a time. Clients send again. */
     void disconnectStalled(final long sinceNs) {
         streams.values().forEach(stream -> stream.disconnectIfStalledSince(sinceNs));
     }

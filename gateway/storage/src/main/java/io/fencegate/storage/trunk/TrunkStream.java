@@ -90,21 +90,21 @@ public final class TrunkStream {
         return !window.isEmpty();
     }
 
-    /** Returns whether a response can be sent. */
+    /** Returns whether a response can be sent. If not, the stream should try again in each duty cycle. */
     public boolean hasRoom() {
-        return window.maySend() && publisher.room() > 0;
+        return window.maySend() && trunk.turns.tryTake(id);
     }
 
     /** Claims a response, with the result of an Aeron claim. */
     public long tryClaim(final int length, final BufferClaim claim) {
-        return window.maySend()
+        return hasRoom()
                 ? onOffered(publisher.tryClaim(TrunkProtocol.MESSAGE, id, length, claim), length)
                 : Publication.BACK_PRESSURED;
     }
 
     /** Sends a response that consists of the starts of two buffers, with the result of an Aeron offer. */
     public long offer(final DirectBuffer head, final int headLength, final DirectBuffer body, final int length) {
-        return window.maySend()
+        return hasRoom()
                 ? onOffered(publisher.offer(id, head, headLength, body, 0, length), headLength + length)
                 : Publication.BACK_PRESSURED;
     }
@@ -129,10 +129,15 @@ public final class TrunkStream {
     /** Frees the stream, and sends the proxy a close. The agent must not use it again. */
     public void end() {
         if (!isEnded) {
-            isEnded = true;
-            window.clear();
+            discard();
             trunk.schedule(this);
         }
+    }
+
+    /** Frees the stream without sending a close. */
+    void discard() {
+        isEnded = true;
+        window.clear();
     }
 
     void onMessage(final DirectBuffer buffer, final int offset, final int length) {
@@ -167,7 +172,8 @@ public final class TrunkStream {
     }
 
     void disconnectIfStalledSince(final long sinceNs) {
-        if (window.queuedLength() >= STALLED_LENGTH_MIN && unreadSinceNs - sinceNs < 0) {
+        final boolean isExpendable = login == null ? window.queuedLength() >= STALLED_LENGTH_MIN : hasRequests();
+        if (isExpendable && unreadSinceNs - sinceNs < 0) {
             disconnect();
         }
     }

@@ -2,6 +2,8 @@ package io.fencegate.storage.trunk;
 
 import io.fencegate.transport.trunk.BufferPool;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.ArrayListUtil;
 
@@ -72,7 +74,12 @@ public final class Trunks {
         trunks.clear();
     }
 
+    /** At the limit, a new stream replaces one that has not logged in, of the trunk that has the most of those. */
     boolean tryAddStream() {
+        if (streams >= streamsMax) {
+            Collections.max(trunks, Comparator.comparingInt(Trunk::pendingLogins))
+                    .evictOldestLogin();
+        }
         final boolean hasRoom = streams < streamsMax;
         streams += hasRoom ? 1 : 0;
         return hasRoom;

@@ -39,8 +39,12 @@ class TrunkWireTest {
         fixture.credentials = () -> credentials;
         fixture.limits = new SessionLimits(4, 8, 60_000_000_000L, 60_000_000_000L, 2);
         fixture.launch();
+        trunk = newTrunk();
+    }
+
+    private WireClient newTrunk() {
         final int termId = TrunkProtocol.INITIAL_TERM_ID;
-        trunk = new WireClient(
+        return new WireClient(
                 fixture.aeron,
                 "aeron:ipc?term-length=1m|term-offset=0|term-id=" + termId + "|init-term-id=" + termId,
                 "aeron:ipc?control-mode=response",
@@ -143,6 +147,26 @@ class TrunkWireTest {
 
         assertEquals("WriteAccepted ACCEPTED", stream(1).write(0, T1, 2, "next").brief());
         awaitFrames(TrunkProtocol.CLOSE, 2, 1);
+    }
+
+    @Test
+    @Tag("full")
+    void streamsThatNeverLogInGiveWayToThoseThatDo() {
+        logIn(1, "alice");
+        Await.until(() -> relayedSessions() == 1);
+        final long streamsMax = fixture.gateway.counters().get(GatewayCounter.SESSIONS_RELAYED_MAX);
+        final byte[] hello = new WireLogin("alice", "unknown").hello();
+        try (WireClient other = newTrunk()) {
+            for (long id = 1; id < streamsMax; id++) {
+                other.tag = TrunkProtocol.tag(TrunkProtocol.MESSAGE, id);
+                other.sendLogin(hello);
+                other.tryReply();
+            }
+            Await.until(() -> other.tryReply() == null && relayedSessions() == streamsMax);
+
+            logIn(2, "bob");
+            assertEquals("Opened OPENED", stream(1).open("bills/1", T1).brief());
+        }
     }
 
     @Test
