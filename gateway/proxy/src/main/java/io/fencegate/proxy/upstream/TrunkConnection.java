@@ -25,8 +25,11 @@ final class TrunkConnection implements AutoCloseable {
     /** Aeron notices a dead gateway sooner. A live one may only be waiting for its disk. */
     private static final int PINGS_UNTIL_LOST = 40;
 
-    /** Longer messages leave half of the publication's window to the others. */
+    /** Longer messages may fill only a part of the publication's window, because the short ones queue after them. */
     private static final int SHORT_LENGTH_MAX = 4096;
+
+    /** That part is 128 KiB by default. It must exceed an eighth, the step by which Aeron frees an IPC window. */
+    private static final int LONG_SHARE_DIVISOR = 4;
 
     private final GatewayConnection streams;
     private final FragmentHandler handler;
@@ -124,7 +127,7 @@ final class TrunkConnection implements AutoCloseable {
     boolean hasRoom() {
         final long room = publisher.room();
         roomMax = Math.max(roomMax, room);
-        return room > roomMax / 2;
+        return roomMax - room < roomMax / LONG_SHARE_DIVISOR;
     }
 
     int messageLengthMax() {

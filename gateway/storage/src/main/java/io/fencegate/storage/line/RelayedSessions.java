@@ -26,7 +26,7 @@ final class RelayedSessions {
     /** Beside a quiet client, a session that has sent this many bytes waits for its responses before it is read again. */
     private static final int TURN_LENGTH = 32 * 1024;
 
-    /** How long after a quiet client's request that applies. */
+    /** How long after a quiet client's response that applies. */
     private static final long TURNS_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** So many sessions may have long pipelines, which bounds their response slots. Half keep theirs while parked. */
@@ -196,6 +196,9 @@ final class RelayedSessions {
 
         @Override
         public void selectForResponses() {
+            if (quiet == this && turnLength < TURN_LENGTH) {
+                quietNs = nowNs;
+            }
             target.select(stream);
             target.onTransport(transport);
         }
