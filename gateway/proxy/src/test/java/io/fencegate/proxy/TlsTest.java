@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS from PEM files: key formats, client certificates, reloads, and clients that do not complete a handshake. */
 @Tag("system")
@@ -69,6 +72,29 @@ class TlsTest extends ProxyFixture {
                 IOException.class, () -> connect(server, new TestCertificate()).call("PING"));
         awaitCounter(ProxyCounter.TLS_HANDSHAKE_FAILURES, 2);
         assertEquals(1, proxy.counter(ProxyCounter.COMMANDS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void aSessionIsNotResumedAfterItsIssuerWasRemoved(final String protocol) throws Exception {
+        final TestCertificate known = new TestCertificate();
+        final Path authorities = write(directory.resolve("ca.pem"), known.certificatePem());
+        launch(config(authorities, 10));
+        final SSLContext client = server.clientContext(known);
+        final long createdMs = ping(client, protocol).getCreationTime();
+        assertEquals(createdMs, ping(client, protocol).getCreationTime(), "the client resumes its session");
+
+        write(authorities, new TestCertificate().certificatePem());
+        awaitCounter(ProxyCounter.TLS_RELOADS, 1);
+
+        assertThrows(IOException.class, () -> ping(client, protocol));
+    }
+
+    private SSLSession ping(final SSLContext client, final String protocol) throws IOException {
+        final SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket();
+        socket.setEnabledProtocols(new String[] {protocol});
+        assertEquals("+PONG", connect(socket).call("PING"));
+        return socket.getSession();
     }
 
     @Test
