@@ -8,7 +8,7 @@ import io.fencegate.client.sequencer.EgressHandler;
 import io.fencegate.client.sequencer.SequencerConnection;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.PatientClock;
-import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.SessionSilence;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,7 +28,6 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     private static final long UNUSED_MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long IDLE_POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final int SILENT_ATTEMPTS = 3;
     private static final int POLLS_MAX = 128;
 
     final Login login;
@@ -37,21 +36,19 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     private final PatientClock clock = new PatientClock(System.nanoTime());
     private final LoginSupplier logins;
     private final SequencerConnection connection;
-    private final RetryTimer silence;
+    private final SessionSilence silence;
     private long nowNs;
     private long pollDueNs;
     private long connectedNs;
     private long usedNs;
-    private boolean isSilenceRunning;
     private boolean hasConnectedStreams;
     private boolean isClosed;
 
     SharedSession(final Supplier<Aeron> driver, final ClientConfig config, final Login login, final Backlog backlog) {
         final CallTimes times = config.times();
-        final long silenceNs = SILENT_ATTEMPTS * times.attemptTimeoutNs();
         this.login = login;
         multiplexer = new Multiplexer(this::offer, backlog);
-        silence = new RetryTimer(silenceNs, Math.max(silenceNs, times.callTimeoutNs()));
+        silence = new SessionSilence(times);
         logins = new LoginSupplier(login, LoginPlace.SEQUENCER);
         connection = new SequencerConnection(
                 driver,
@@ -93,7 +90,7 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     }
 
     private void checkConnection(final long realNs) {
-        if (connection.isConnected() && (isSilenceRunning && silence.isLate(nowNs) || multiplexer.needsNewSession())) {
+        if (connection.isConnected() && (silence.takeTimeout(nowNs) || multiplexer.needsNewSession())) {
             connection.drop(realNs);
         }
         if (connection.isConnected()) {
@@ -119,24 +116,20 @@ final class SharedSession implements EgressHandler, AutoCloseable {
     }
 
     private long offer(final DirectBuffer buffer, final int offset, final int length) {
-        if (!isSilenceRunning) {
-            isSilenceRunning = true;
-            silence.next(nowNs);
-        }
+        silence.onOffered(nowNs);
         return connection.offer(buffer, offset, length);
     }
 
     @Override
     public void onNewEpoch() {
-        isSilenceRunning = false;
+        silence.onNewEpoch();
         hasConnectedStreams = true;
         multiplexer.onNewEpoch();
     }
 
     @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        isSilenceRunning = false;
-        silence.onAnswered();
+        silence.onReceived();
         multiplexer.onMessage(buffer, offset, length);
     }
 

@@ -1,7 +1,7 @@
 package io.fencegate.client.session.lease;
 
 import io.fencegate.client.session.CallTimes;
-import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.SessionSilence;
 import io.fencegate.client.session.WakeupScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,8 +31,6 @@ public final class LeaseSession {
     /** The limit on repeats of queued acquires that await a response. More would delay the renewals after them. */
     private static final int REPEATS_MAX = 64;
 
-    private static final int SILENT_ATTEMPTS = 3;
-
     private final Long2ObjectHashMap<LeaseCommand> byRequestId = new Long2ObjectHashMap<>();
     private final WakeupScheduler<LeaseCommand> scheduler = new WakeupScheduler<>();
     private final Queue<LeaseCommand> toSend = new ArrayDeque<>();
@@ -40,14 +38,13 @@ public final class LeaseSession {
     private final List<WatchSession> watches = new ArrayList<>();
     private final CallTimes times;
     private final Listener listener;
-    private final RetryTimer silence;
+    private final SessionSilence silence;
     private LeaseCommand oldest;
     private LeaseCommand newest;
     private long transportEpoch = SequencerTransport.DISCONNECTED;
     private int size;
     private int queuedCount;
     private int repeatCount;
-    private boolean isSilenceRunning;
 
     /** Sees every command of a session. */
     public interface Listener {
@@ -66,8 +63,7 @@ public final class LeaseSession {
     public LeaseSession(final CallTimes times, final Listener listener) {
         this.listener = listener;
         this.times = times;
-        final long firstNs = times.attemptTimeoutNs() * SILENT_ATTEMPTS;
-        this.silence = new RetryTimer(firstNs, Math.max(firstNs, times.callTimeoutNs()));
+        this.silence = new SessionSilence(times);
     }
 
     /** {@return whether {@link #begin} would throw} */
@@ -235,13 +231,12 @@ public final class LeaseSession {
 
     /** Notes a message from the sequencer, which shows that the connection works. */
     public void onHeard() {
-        isSilenceRunning = false;
-        silence.onAnswered();
+        silence.onReceived();
     }
 
     /** Notes a new session or leader. Events for the watches may have been lost. */
     public void onNewEpoch() {
-        isSilenceRunning = false;
+        silence.onNewEpoch();
         for (int i = 0; i < watches.size(); i++) {
             watches.get(i).onDisturbed();
         }
@@ -396,18 +391,11 @@ public final class LeaseSession {
         if (isSent) {
             command.pace().onSent(nowNs, realNs, epoch, times.callTimeoutNs());
         }
-        if (!isSilenceRunning) {
-            isSilenceRunning = true;
-            silence.next(nowNs);
-        }
+        silence.onOffered(nowNs);
     }
 
     /** Returns true once when nothing was received for several attempts. The next silence may last longer. */
     public boolean takeSilence(final long nowNs) {
-        if (!isSilenceRunning || !silence.isLate(nowNs)) {
-            return false;
-        }
-        isSilenceRunning = false;
-        return true;
+        return silence.takeTimeout(nowNs);
     }
 }
