@@ -3,7 +3,6 @@ package io.fencegate.proxy.engine;
 import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.proxy.backend.Result;
-import io.fencegate.proxy.backend.StoredRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +56,14 @@ final class LeaseWriters {
         session.context.writers.add(writer);
         writer.onRenewed(grant, remainingMs);
         if (isNew) {
-            final Result<StoredRecord> result = new Callbacks<>(
-                    last -> {
-                        if (last == null) {
+            final Result<Long> result = new Callbacks<>(
+                    nextOffset -> {
+                        if (nextOffset == 0) {
                             writer.onFoundEmpty();
                         }
                     },
                     failure -> writer.onLeaseEnded());
-            session.lastRecords.start(session.background, grant.resource(), result);
+            new NextOffsetCall(session.background, grant.resource(), result).start();
         }
     }
 

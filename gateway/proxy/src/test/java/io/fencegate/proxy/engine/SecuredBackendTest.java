@@ -9,6 +9,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.login.Login;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
+import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import io.fencegate.proxy.backend.Backend;
@@ -198,9 +199,11 @@ class SecuredBackendTest {
         final String movedName = SecuredServers.nameIn(0, "moved");
         final String moved = backends.connect(failing).lock(movedName);
         backends.stop(failing);
+        final long serialReads = servers.responses(Verdict.NO_RECORD);
         connection.renew(moved).value();
-        // This read follows the one with which the renewal finds that the resource has no record.
-        assertNull(connection.get(movedName).value());
+        // The renewal checks in the background whether the resource has a record.
+        backends.runUntil(() -> backend.ownSession().calls == 0);
+        assertEquals(serialReads, servers.responses(Verdict.NO_RECORD), "moved holders must not queue for one read");
 
         final Reply<StoredRecord> delayed = backends.connect(backend).get(SecuredServers.nameIn(1, "down"));
         assertNull(connection.get(movedName).value());
