@@ -165,11 +165,27 @@ def acquire_that_a_proxy_delays(run: Run) -> None:
 
 
 @scenario
-def write_without_any_reply(run: Run) -> None:
+def write_in_doubt_for_longer_than_the_timeout(run: Run) -> None:
     relay, name = run.relay(), run.name
     run.client()  # The first login is slow.
     client = run.client(run.servers.url(relay.port) + "&timeout=3s")
     client.call("lock", name)
+    relay.is_silent = True
+    write = client.start("write", name, payloads=["once"])
+    outage_end = time.monotonic() + 4
+    until(lambda: time.monotonic() > outage_end)
+    relay.is_silent = False
+    equal(client.result(write), 0)
+    equal(client.call("write", name, payloads=["next"]), 1)
+    equal(client.payloads(name), ["once", "next"])
+
+
+@scenario
+def write_without_any_reply(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    run.client()  # The first login is slow.
+    client = run.client(run.servers.url(relay.port) + "&timeout=3s")
+    client.call("lock", name, ttl=2 * TTL)
     relay.is_silent = True
     equal(client.error("write", name, payloads=["unknown"]), "InDoubt")
     relay.is_silent = False

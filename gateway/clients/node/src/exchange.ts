@@ -19,7 +19,7 @@ export class Exchange {
 
   constructor(
     private readonly pool: Pool,
-    readonly deadline: number,
+    public deadline: number,
     private readonly attemptMs: number,
     private readonly signal?: AbortSignal,
   ) {}

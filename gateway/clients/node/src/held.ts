@@ -1,5 +1,5 @@
 import { bytesOf, checkOptions } from "./arguments.js";
-import { InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
+import { FencegateError, InDoubtError, LockLostError, OffsetMismatchError } from "./errors.js";
 import { Exchange, now, warn } from "./exchange.js";
 import type { Pool } from "./pool.js";
 
@@ -140,12 +140,29 @@ export class HeldLock {
     }
     const exchange = Exchange.within(this.#pool, this.#timeoutMs);
     try {
-      await exchange.send(["FG.APPEND", this.#lease.ticket, offset, ...payloads]);
+      await this.#sendAppend(exchange, offset, payloads);
     } catch (error) {
       throw this.#failureOfAppend(error as Error, exchange.isInDoubt);
     }
     this.#lease.nextOffset = offset + payloads.length;
     return offset;
+  }
+
+  /** Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL. */
+  async #sendAppend(exchange: Exchange, offset: number, payloads: Buffer[]): Promise<void> {
+    const end = now() + this.#lease.ttlMs;
+    for (;;) {
+      try {
+        await exchange.send(["FG.APPEND", this.#lease.ticket, offset, ...payloads]);
+        return;
+      } catch (error) {
+        const isUnresolved = exchange.isInDoubt && error instanceof FencegateError && error.verdict === "UNREACHABLE";
+        if (!isUnresolved || this.loss || now() >= end) {
+          throw error;
+        }
+      }
+      exchange.deadline = Math.min(now() + this.#timeoutMs, this.#deadline, end);
+    }
   }
 
   #failureOfAppend(cause: Error, isInDoubt: boolean): Error {

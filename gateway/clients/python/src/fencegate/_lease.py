@@ -92,7 +92,7 @@ class Lease:
             raise OffsetMismatch("OFFSET_MISMATCH", f"resource={self.name} ifNext={if_next} nextOffset={offset}")
         exchange = Exchange.within(self._timeout)
         try:
-            yield from exchange.send("FG.APPEND", self._ticket, offset, *data)
+            yield from self._send_append(exchange, offset, data)
         except FencegateError as error:
             raise self._failure_of_append(error, exchange.in_doubt) from None
         except BaseException:
@@ -100,6 +100,19 @@ class Lease:
             raise
         self.next_offset = offset + len(data)
         return offset
+
+    def _send_append(self, exchange: Exchange, offset: int, data: list[bytes]) -> Operation[None]:
+        """Giving up a write in doubt loses the lock, so it is repeated while the lock is held, for up to one TTL."""
+        end = monotonic() + self.ttl
+        while True:
+            try:
+                yield from exchange.send("FG.APPEND", self._ticket, offset, *data)
+                return
+            except FencegateError as error:
+                is_unresolved = exchange.in_doubt and error.verdict == "UNREACHABLE"
+                if not is_unresolved or self.loss() or self.is_closed or monotonic() >= end:
+                    raise
+            exchange.deadline = min(monotonic() + self._timeout, self.deadline, end)
 
     def _failure_of_append(self, error: FencegateError, in_doubt: bool) -> FencegateError:
         # Even STALE_TOKEN proves nothing then, because a successor may have read the record and deleted it.
