@@ -59,6 +59,7 @@ public final class RepeatFilter implements CommandOutlet, EgressHandler {
     private long askNs;
     private long aliveUntilNs;
     private boolean hasQueued;
+    private boolean isLevelWanted;
     private boolean isEnabled;
 
     /** A queued acquire. */
@@ -112,8 +113,16 @@ public final class RepeatFilter implements CommandOutlet, EgressHandler {
         return isAbsorbed ? length : send(buffer, offset, length);
     }
 
+    /** Returns whether the leader has confirmed feature level 7. From now on it is asked even if nobody waits. */
+    boolean checkSharedSessions() {
+        isLevelWanted = true;
+        return isEnabled;
+    }
+
     private void askIfDue() {
-        if (hasQueued && clock.nanoTime() - askNs >= 0 && leader.offer(detachNobody, 0, IDS_END) > 0) {
+        if ((hasQueued || isLevelWanted)
+                && clock.nanoTime() - askNs >= 0
+                && leader.offer(detachNobody, 0, IDS_END) > 0) {
             hasQueued = false;
             askNs = clock.nanoTime() + REFRESH_NS;
         }

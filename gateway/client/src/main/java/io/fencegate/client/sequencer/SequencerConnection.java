@@ -340,6 +340,11 @@ public final class SequencerConnection implements SequencerChannel, CommandOutle
         return cluster != null;
     }
 
+    @Override
+    public boolean checkSharedSessions() {
+        return repeats.checkSharedSessions();
+    }
+
     /** Returns the latest error, or null. */
     @Override
     public Throwable lastError() {

@@ -1,6 +1,7 @@
 package io.fencegate.client.sequencer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.session.lease.LeaseCommand;
@@ -95,6 +96,16 @@ final class RepeatFilterTest implements CommandOutlet, EgressHandler {
         filter.onNewEpoch();
         repeat(4);
         assertEquals(List.of(ACQUIRE, DetachEncoder.TEMPLATE_ID, ACQUIRE, ACQUIRE, ACQUIRE), sent);
+    }
+
+    @Test
+    void asksEachLeaderForTheLevelOnceThatIsWanted() {
+        assertTrue(filter.checkSharedSessions());
+        filter.onNewEpoch();
+        acquire(TTL_MS);
+        assertEquals(List.of(DetachEncoder.TEMPLATE_ID, ACQUIRE), sent);
+        respond(LeaseRefusedEncoder.TEMPLATE_ID);
+        assertFalse(filter.checkSharedSessions());
     }
 
     @Override

@@ -36,7 +36,7 @@ final class ClientIds {
     /** The limit on remembered leases. Those that expire, or are released elsewhere, are not reported here. */
     static final int LEASES_MAX = 16_384;
 
-    /** Retired IDs count towards {@link #UNSHARED_MAX} until there are this many. */
+    /** Below feature level 7, each ID has a route until the session ends, so it is ended after this many are retired. */
     static final int RETIRED_MAX = 4096;
 
     /** An ID that is barred from this many names is retired. */
@@ -47,6 +47,7 @@ final class ClientIds {
     private final NavigableSet<Id> holding = new TreeSet<>(Comparator.comparingLong(id -> id.returnOrder));
     private final Map<String, LastLease> leases = new HashMap<>();
     private final OutsideReleases outsideReleases;
+    private final Runnable endSession;
     private final BiConsumer<Id, Grant> askHowEnded;
     private long returns;
     private int count;
@@ -70,8 +71,10 @@ final class ClientIds {
     private record LastLease(Id holder, Grant grant) {}
 
     /** {@code askHowEnded} must lead to {@link #onEndKnown} or {@link #retire}. */
-    ClientIds(final OutsideReleases outsideReleases, final BiConsumer<Id, Grant> askHowEnded) {
+    ClientIds(
+            final OutsideReleases outsideReleases, final Runnable endSession, final BiConsumer<Id, Grant> askHowEnded) {
         this.outsideReleases = outsideReleases;
+        this.endSession = endSession;
         this.askHowEnded = askHowEnded;
     }
 
@@ -193,6 +196,7 @@ final class ClientIds {
         if (++retiredCount == RETIRED_MAX) {
             count -= retiredCount;
             retiredCount = 0;
+            endSession.run();
         }
     }
 }

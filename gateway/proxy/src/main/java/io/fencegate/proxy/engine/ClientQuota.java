@@ -1,5 +1,6 @@
 package io.fencegate.proxy.engine;
 
+import io.fencegate.core.lease.command.LeaseLimits;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -29,8 +30,10 @@ final class ClientQuota {
         this.askedNs = clockNs.getAsLong() - ASK_INTERVAL_NS;
     }
 
-    void onLimits(final long clients, final long answersKeptMs) {
-        countMax = Math.max(1, clients / SHARE_DIVISOR);
+    /** Only from feature level 7 does the sequencer retire idle clients, to make room for new ones. */
+    void onLimits(final long clients, final long answersKeptMs, final boolean retiresClients) {
+        final long remembered = clients + (retiresClients ? LeaseLimits.RETIRED_MARKS_MAX : 0);
+        countMax = Math.max(1, remembered / SHARE_DIVISOR);
         windowNs = TimeUnit.MILLISECONDS.toNanos(answersKeptMs);
     }
 

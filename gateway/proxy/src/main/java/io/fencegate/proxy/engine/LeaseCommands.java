@@ -87,14 +87,17 @@ final class LeaseCommands {
 
     /** Reports the sequencer's limits to the session's {@link ClientQuota}, which asks again after a failure. */
     static void askLimits(final Session session) {
+        // The feature level then arrives before the limits.
+        session.sequencer.checkSharedSessions();
         final long clientId = session.client.clientId();
         final LongFunction<LeaseCommand> command = id -> LeaseCommand.describeLimits(clientId, id);
         final Result<SequencerLimits> result = new Callbacks<>(
                 limits -> {
                     if (limits != null) {
                         session.quota.onLimits(
-                                limits.values().get(LeaseLimit.CLIENTS) + LeaseLimits.RETIRED_MARKS_MAX,
-                                limits.values().get(LeaseLimit.ANSWERS_KEPT_MS));
+                                limits.values().get(LeaseLimit.CLIENTS),
+                                limits.values().get(LeaseLimit.ANSWERS_KEPT_MS),
+                                session.sequencer.checkSharedSessions());
                     }
                 },
                 failure -> {});

@@ -14,9 +14,14 @@ final class RecentIds {
     private final Map<Long, Long> usedNs = new LinkedHashMap<>();
 
     private final ClientQuota quota;
+    private final Runnable endSession;
 
-    RecentIds(final ClientQuota quota) {
+    private int forgottenCount;
+
+    /** {@code endSession} makes the sequencer drop the route that it keeps for each ID below feature level 7. */
+    RecentIds(final ClientQuota quota, final Runnable endSession) {
         this.quota = quota;
+        this.endSession = endSession;
     }
 
     /** Notes the use of an ID, or returns why it may not be used now. */
@@ -37,6 +42,11 @@ final class RecentIds {
         final Iterator<Long> oldest = usedNs.values().iterator();
         while (oldest.hasNext() && quota.isForgotten(oldest.next())) {
             oldest.remove();
+            forgottenCount++;
+        }
+        if (forgottenCount >= ClientIds.RETIRED_MAX) {
+            forgottenCount = 0;
+            endSession.run();
         }
     }
 }

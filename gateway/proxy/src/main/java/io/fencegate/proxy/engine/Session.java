@@ -59,8 +59,9 @@ final class Session {
         thread = client.gatewayLinks().get(0).thread();
         quota = new ClientQuota(context::nowNs, () -> LeaseCommands.askLimits(this));
         outsideReleases = new OutsideReleases(quota);
-        recentIds = new RecentIds(quota);
-        ids = new ClientIds(outsideReleases, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
+        recentIds = new RecentIds(quota, this::freeRoutes);
+        ids = new ClientIds(
+                outsideReleases, this::freeRoutes, (id, ended) -> ProxyRelease.askHowEnded(this, id, ended));
         commands = new SequencerCommands(sequencer.engine());
         writers = new LeaseWriters(this);
         lastRecords = new LastRecordReads(client);
@@ -82,6 +83,18 @@ final class Session {
         // A call that ends may leave a message to send, such as the Close of a writer.
         pollDueNs = workCount > 0 || calls > 0 ? 0 : realNs + IDLE_POLL_INTERVAL_NS;
         return workCount + lastRecords.poll();
+    }
+
+    private void freeRoutes() {
+        if (sequencer.checkSharedSessions()) {
+            return;
+        }
+        final boolean isOutermost = thread.enter();
+        try {
+            sequencer.drop(System.nanoTime());
+        } finally {
+            thread.exit(isOutermost);
+        }
     }
 
     /** Whether it has no session with the sequencer, which has refused its last login. */

@@ -23,12 +23,13 @@ class ClientIdsTest {
     private static final long ANSWERS_KEPT_MS = 60_000;
 
     private long clients = 20_000;
+    private int sessionsEnded;
     private long nowNs;
     private LeaseEnd end = LeaseEnd.EXPIRED;
     private final Queue<Runnable> responses = new ArrayDeque<>();
     private final ClientQuota quota = new ClientQuota(() -> nowNs, this::askLimits);
     private final OutsideReleases outsideReleases = new OutsideReleases(quota);
-    private final ClientIds ids = new ClientIds(outsideReleases, this::askHowEnded);
+    private final ClientIds ids = new ClientIds(outsideReleases, () -> sessionsEnded++, this::askHowEnded);
     private long token;
 
     private Grant grant(final String name) {
@@ -42,7 +43,7 @@ class ClientIdsTest {
     }
 
     private void askLimits() {
-        quota.onLimits(clients, ANSWERS_KEPT_MS);
+        quota.onLimits(clients, ANSWERS_KEPT_MS, false);
     }
 
     private void askHowEnded(final ClientIds.Id id, final Grant ended) {
@@ -165,15 +166,28 @@ class ClientIdsTest {
     }
 
     @Test
-    void requestIdsTakeOnlyAShareOfTheSequencersClients() {
+    void requestIdsTakeOnlyAShareOfWhatTheSequencerRemembers() {
         clients = 40;
-        final RecentIds recent = new RecentIds(quota);
+        final RecentIds recent = new RecentIds(quota, () -> sessionsEnded++);
         for (long id = 1; id <= 10; id++) {
             assertNull(recent.tryUse(id));
         }
         assertEquals("OVERLOADED", recent.tryUse(11).verdict());
         assertNull(recent.tryUse(1));
-        nowNs += TimeUnit.MILLISECONDS.toNanos(ANSWERS_KEPT_MS);
+
+        quota.onLimits(clients, ANSWERS_KEPT_MS, true);
         assertNull(recent.tryUse(11));
+
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ANSWERS_KEPT_MS);
+        assertNull(recent.tryUse(12));
+        assertEquals(10, quota.countMax());
+    }
+
+    @Test
+    void endsTheSessionBeforeRetiredIdsFillTheSequencersRoutes() {
+        for (int i = 0; i < 2 * ClientIds.RETIRED_MAX; i++) {
+            ids.retire(ids.take("a"));
+        }
+        assertEquals(2, sessionsEnded);
     }
 }
