@@ -56,7 +56,7 @@ public final class OffHeapFenceTable implements FenceTable {
     /** Null while the table is numbered. */
     private ProvisionalOffsets provisional;
 
-    /** Vacant handles form a list, linked through the field that otherwise holds the clientId. */
+    /** Vacant handles form a doubly linked list: the clientId field holds the next, and the seal field the previous. */
     private int vacantFirst = NO_HANDLE;
 
     /**
@@ -290,8 +290,8 @@ public final class OffHeapFenceTable implements FenceTable {
         UnsafeApi.putLong(slot(handle) + TOKEN_OFFSET, token);
         arena.vacate(handle);
         assignOffsets(handle, 0, 0);
-        arena.grant(handle, vacantFirst, 0);
-        vacantFirst = handle;
+        linkVacant(handle, vacantFirst);
+        linkVacant(NO_HANDLE, handle);
     }
 
     @Override
@@ -571,8 +571,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     @Override
     public long seal(final int handle) {
-        checkHandle(handle);
-        return arena.seal(handle);
+        return isVacant(handle) ? 0 : arena.seal(handle);
     }
 
     @Override
@@ -665,16 +664,18 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     private void takeVacant(final int handle) {
-        final int next = (int) arena.clientId(handle);
-        if (vacantFirst == handle) {
+        linkVacant((int) arena.seal(handle), (int) arena.clientId(handle));
+    }
+
+    private void linkVacant(final int previous, final int next) {
+        if (previous == NO_HANDLE) {
             vacantFirst = next;
-            return;
+        } else {
+            arena.grant(previous, next, arena.seal(previous));
         }
-        int previous = vacantFirst;
-        while (arena.clientId(previous) != handle) {
-            previous = (int) arena.clientId(previous);
+        if (next != NO_HANDLE) {
+            arena.grant(next, arena.clientId(next), previous);
         }
-        arena.grant(previous, next, 0);
     }
 
     private boolean isFullFor(final OpenRequest request) {

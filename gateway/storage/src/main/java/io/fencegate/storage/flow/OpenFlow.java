@@ -37,6 +37,10 @@ final class OpenFlow {
         reclaimer = new Reclaimer(context, sessions);
     }
 
+    void onDutyCycle(final long nowNs) {
+        reclaimer.onDutyCycle(nowNs);
+    }
+
     boolean isWellFormed(final long token) {
         return issuer.isWellFormed(token);
     }
@@ -67,7 +71,8 @@ final class OpenFlow {
         }
         final boolean replacesIdle =
                 verdict == Verdict.OPENED && reclaimer.hasSurplus() && fences.find(open) == FenceTable.NO_HANDLE;
-        return verdict == Verdict.TABLE_FULL || replacesIdle ? makeRoom(open) : verdict;
+        final boolean isFull = verdict == Verdict.TABLE_FULL;
+        return isFull || replacesIdle ? makeRoom(open, isFull) : verdict;
     }
 
     /**
@@ -79,15 +84,17 @@ final class OpenFlow {
                 && sealer.binding().floorOf(open.nameBuffer(), open.nameOffset(), open.nameLength()) != 0;
     }
 
-    private Verdict makeRoom(final OpenRequest open) {
-        reclaimer.reclaimOne();
+    private Verdict makeRoom(final OpenRequest open, final boolean isFull) {
+        reclaimer.reclaimOne(isFull);
         Verdict verdict = fences.checkOpen(open, true, true);
-        while (verdict == Verdict.TABLE_FULL && reclaimer.reclaimOne()) {
+        while (verdict == Verdict.TABLE_FULL && reclaimer.reclaimOne(isFull)) {
             verdict = fences.checkOpen(open, true, true);
         }
         if (verdict == Verdict.OPENED && fences.isShortOfNameSpace()) {
             // Free space builds up over several opens, and keeps compactions rare.
-            reclaimer.reclaimOne();
+            reclaimer.reclaimOne(isFull);
+            verdict = fences.checkOpen(open, true, true);
+        } else if (verdict == Verdict.OPENED && reclaimer.reclaimExcess()) {
             verdict = fences.checkOpen(open, true, true);
         }
         // The reclaims may have used the room that was counted for this request.
@@ -104,6 +111,7 @@ final class OpenFlow {
         final boolean isHigher = handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle);
         if (isHigher) {
             handle = fences.raise(open);
+            reclaimer.onRaised(handle);
             issuer.onRaised(open.token(), open.seal());
             recorder.appendFenceRaised(handle, open, session.identity());
             fenceOffset = recorder.logFence(handle, open);

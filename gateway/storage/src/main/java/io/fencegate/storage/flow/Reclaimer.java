@@ -3,29 +3,44 @@ package io.fencegate.storage.flow;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.storage.session.Sessions;
+import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses the fences that make room in a table that is full, or has enough idle ones. A fence is idle if it has no record and no mark, and no session
  * uses or pins it. The lowest tokens go first, so that grants which are yet to be opened stay above
  * {@link FenceTable#reclaimedToken()} for as long as possible.
  *
+ * <p>An idle fence is in its grace period while its holder may be about to reconnect: for
+ * {@link Sessions#RECONNECT_GRACE_NS} after this gateway has inherited it, or after the end of a session that used or
+ * pinned it. Only a full table without other idle fences reclaims it then.
+ *
  * <p>One pass over the table finds a sixteenth of it. If a pass finds all idle fences, closes add to them, and the next
- * pass waits until a session has ended: a table that is really full refuses quickly.
+ * pass waits until a session has ended or a grace period may have: a table that is really full refuses quickly.
  *
  * <p>The event loop's thread. Allocates for its first pass, and again when the table has doubled.
  */
 final class Reclaimer {
     private static final int BATCH_DIVISOR = 16;
     private static final int BATCH_MIN = 16;
+    private static final long RESCAN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final RecordRef last = new RecordRef();
     private final FenceTable fences;
     private final Sessions sessions;
     private final RulesContext context;
-    private LowestTokens candidates;
-    private boolean hasAllCandidates;
+    private final Candidates unclaimed = new Candidates();
+    private final Candidates inGrace = new Candidates();
+
+    /** The handles whose fences an earlier leader or run has raised, until their grace period is over. */
+    private final BitSet inherited = new BitSet();
+
+    private final long reclaimedTokenAtStart;
     private long sessionsEnded;
-    private int idleFound;
+    private boolean isStarted;
+    private long startNs;
+    private long scanNs;
+    private long nowNs;
 
     /** The number of resources without a record from which enough of them are probably idle. */
     private long surplusFrom;
@@ -35,29 +50,60 @@ final class Reclaimer {
         this.sessions = sessions;
         fences = context.fences();
         surplusFrom = fences.idleMax();
+        inherited.set(0, fences.size());
+        reclaimedTokenAtStart = fences.reclaimedToken();
+    }
+
+    void onDutyCycle(final long timeNs) {
+        nowNs = timeNs;
+        if (!isStarted) {
+            isStarted = true;
+            startNs = timeNs;
+        } else if (!inherited.isEmpty() && timeNs - startNs >= Sessions.RECONNECT_GRACE_NS) {
+            inherited.clear();
+        }
     }
 
     /** Returns whether a new name should replace an idle fence, although the table has room. */
     boolean hasSurplus() {
+        if (isRescanDue() || unclaimed.found > fences.idleMax()) {
+            surplusFrom = fences.idleMax();
+        }
         if (fences.countWithoutRecord() < surplusFrom) {
             return false;
         }
-        if (candidates == null || candidates.isEmpty()) {
+        if (unclaimed.queue.isEmpty()) {
             scan();
         }
-        if (2L * idleFound >= fences.idleMax()) {
+        if (2L * unclaimed.found >= fences.idleMax()) {
             return true;
         }
-        // Most are in use. Reclaiming the few others would refuse grants that are only moments old.
-        surplusFrom = (long) fences.countWithoutRecord() + fences.idleMax() - idleFound;
-        candidates.clear();
-        hasAllCandidates = false;
+        // Most are in use, or may be. Reclaiming the few others would refuse grants that are only moments old.
+        surplusFrom = (long) fences.countWithoutRecord() + fences.idleMax() - unclaimed.found;
+        unclaimed.queue.clear();
+        unclaimed.isComplete = false;
         return false;
     }
 
-    /** Reclaims and journals one fence. Returns false if none is idle, or there is no room for the record. */
-    boolean reclaimOne() {
-        final int handle = context.recorder().hasRoomForFence() ? nextIdle() : FenceTable.NO_HANDLE;
+    /**
+     * Reclaims one more fence if grace periods have left too many idle ones, and returns whether it did. Otherwise each
+     * change of leader would add to them, until the table is full.
+     */
+    boolean reclaimExcess() {
+        if (unclaimed.found <= fences.idleMax() || unclaimed.queue.isEmpty()) {
+            return false;
+        }
+        unclaimed.found--;
+        return reclaimOne(false);
+    }
+
+    /**
+     * Reclaims and journals one fence. Returns false if none is idle, or there is no room for the record.
+     *
+     * @param isFull whether a fence in its grace period may be taken as a last resort
+     */
+    boolean reclaimOne(final boolean isFull) {
+        final int handle = context.recorder().hasRoomForFence() ? nextIdle(isFull) : FenceTable.NO_HANDLE;
         if (handle == FenceTable.NO_HANDLE) {
             return false;
         }
@@ -66,60 +112,62 @@ final class Reclaimer {
         return true;
     }
 
+    void onRaised(final int handle) {
+        inherited.clear(handle);
+    }
+
     void onClosed(final int handle) {
-        if (hasAllCandidates && isIdle(handle)) {
-            hasAllCandidates = candidates.tryAppend(handle, fences.token(handle));
+        if (isIdle(handle)) {
+            candidatesOf(handle).append(handle);
         }
     }
 
-    private int nextIdle() {
-        final int handle = takeCandidate();
-        if (handle != FenceTable.NO_HANDLE || hasAllCandidates && sessionsEnded == sessions.ended()) {
+    private int nextIdle(final boolean isFull) {
+        int handle = unclaimed.take();
+        if (handle != FenceTable.NO_HANDLE) {
             return handle;
         }
-        scan();
-        return takeCandidate();
-    }
-
-    private int takeCandidate() {
-        while (candidates != null && !candidates.isEmpty()) {
-            final int handle = candidates.handle();
-            final boolean isUnchanged = fences.token(handle) == candidates.token();
-            candidates.remove();
-            if (isUnchanged && isIdle(handle)) {
-                if (isDurable(handle)) {
-                    return handle;
-                }
-                hasAllCandidates = false;
+        if (isFull && unclaimed.isComplete && !isRescanDue()) {
+            handle = inGrace.take();
+            if (handle != FenceTable.NO_HANDLE || inGrace.isComplete && sessionsEnded == sessions.ended()) {
+                return handle;
             }
         }
-        return FenceTable.NO_HANDLE;
+        scan();
+        handle = unclaimed.take();
+        return handle == FenceTable.NO_HANDLE && isFull ? inGrace.take() : handle;
+    }
+
+    /** Only a pass finds the fences whose grace period is over. */
+    private boolean isRescanDue() {
+        return !inGrace.queue.isEmpty() && nowNs - scanNs >= RESCAN_INTERVAL_NS;
     }
 
     private void scan() {
         final int batch = Math.max(BATCH_MIN, fences.size() / BATCH_DIVISOR);
-        if (candidates == null || batch >= 2 * candidates.capacity()) {
-            candidates = new LowestTokens(batch);
-        }
-        int idle = 0;
-        int survivors = 0;
+        unclaimed.reset(batch);
+        inGrace.reset(batch);
         for (int handle = 0; handle < fences.size(); handle++) {
             if (isIdle(handle)) {
-                idle++;
-                survivors += isSurvivor(handle) ? 1 : 0;
+                candidatesOf(handle).count(handle);
             }
         }
-        final boolean sparesSurvivors = 2 * survivors <= idle;
-        candidates.clear();
         for (int handle = 0; handle < fences.size(); handle++) {
-            if (isIdle(handle) && !(sparesSurvivors && isSurvivor(handle))) {
-                candidates.offer(handle, fences.token(handle));
+            if (isIdle(handle)) {
+                candidatesOf(handle).offer(handle);
             }
         }
-        candidates.sort();
-        idleFound = idle;
-        hasAllCandidates = candidates.size() == idle;
+        unclaimed.sort();
+        inGrace.sort();
         sessionsEnded = sessions.ended();
+        scanNs = nowNs;
+    }
+
+    private Candidates candidatesOf(final int handle) {
+        final boolean mayReconnect = inherited.get(handle)
+                || sessions.hasEndedRecently(fences.user(handle))
+                || sessions.wasPinnedRecently(fences.token(handle));
+        return mayReconnect ? inGrace : unclaimed;
     }
 
     private boolean isIdle(final int handle) {
@@ -132,7 +180,8 @@ final class Reclaimer {
 
     /** It was in use when newer fences were reclaimed, so its holder may be long-lived and about to reconnect. */
     private boolean isSurvivor(final int handle) {
-        return fences.token(handle) <= fences.reclaimedToken() && fences.lastToken(handle) == 0;
+        final long reclaimedToken = inherited.get(handle) ? reclaimedTokenAtStart : fences.reclaimedToken();
+        return fences.token(handle) <= reclaimedToken && fences.lastToken(handle) == 0;
     }
 
     /** A deletion must have no visible effect until it is durable. */
@@ -140,5 +189,59 @@ final class Reclaimer {
         fences.lastRecord(handle, last);
         return !context.isDurableOnceSynced()
                 || last.position() <= context.synced().syncedPosition();
+    }
+
+    /** The next fences to reclaim, either of those in their grace period or of the other idle ones. */
+    private final class Candidates {
+        private LowestTokens queue = new LowestTokens(0);
+        private boolean isComplete;
+        private int found;
+        private int survivors;
+
+        void reset(final int batch) {
+            if (batch >= 2 * queue.capacity()) {
+                queue = new LowestTokens(batch);
+            }
+            queue.clear();
+            found = 0;
+            survivors = 0;
+        }
+
+        void count(final int handle) {
+            found++;
+            survivors += isSurvivor(handle) ? 1 : 0;
+        }
+
+        void offer(final int handle) {
+            // Grace periods can leave very few other fences. Sparing some of those would cost a pass for each open.
+            final boolean isScarce = this == unclaimed && inGrace.found > 0 && found <= queue.capacity();
+            if (isScarce || 2 * survivors > found || !isSurvivor(handle)) {
+                queue.offer(handle, fences.token(handle));
+            }
+        }
+
+        void sort() {
+            queue.sort();
+            isComplete = queue.size() == found;
+        }
+
+        void append(final int handle) {
+            isComplete = isComplete && queue.tryAppend(handle, fences.token(handle));
+        }
+
+        int take() {
+            while (!queue.isEmpty()) {
+                final int handle = queue.handle();
+                final boolean isUnchanged = fences.token(handle) == queue.token();
+                queue.remove();
+                if (isUnchanged && isIdle(handle) && (this == inGrace || candidatesOf(handle) == this)) {
+                    if (isDurable(handle)) {
+                        return handle;
+                    }
+                    isComplete = false;
+                }
+            }
+            return FenceTable.NO_HANDLE;
+        }
     }
 }

@@ -62,6 +62,8 @@ final class RequestProcessor implements RequestHandler {
     }
 
     void onDutyCycle(final long nowNs) {
+        sessions.onDutyCycle(nowNs);
+        opens.onDutyCycle(nowNs);
         appends.onDutyCycle(nowNs);
     }
 

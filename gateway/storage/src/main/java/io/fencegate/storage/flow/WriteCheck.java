@@ -53,7 +53,8 @@ final class WriteCheck {
         Verdict verdict = fences.checkWrite(session.number(), write, hasRoom);
         if (verdict == Verdict.NOT_OWNER && !sessions.isEstablished(fences.owner(write.handle()))) {
             // A session may end while it owns a million resources, so each is disowned only on demand.
-            fences.disown(write.handle(), fences.owner(write.handle()));
+            // It stays the user, so that the fence keeps its grace period.
+            fences.suspend(write.handle(), fences.owner(write.handle()));
             verdict = fences.checkWrite(session.number(), write, hasRoom);
         }
         if (verdict.isSuccess()) {

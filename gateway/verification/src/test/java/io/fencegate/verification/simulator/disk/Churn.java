@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,6 +39,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Churn {
     private static final int STEPS = 600;
     private static final int SESSIONS = 3;
+    private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** How often each notable thing has happened. */
     final Map<String, Integer> seen = new TreeMap<>();
@@ -51,12 +53,15 @@ final class Churn {
     private final Map<String, Integer> deletionsSent = new HashMap<>();
     private final Map<Session, Client> clients = new HashMap<>();
     private final List<Session> sessions = new ArrayList<>();
+    private final Map<Ticket, Long> graceEndsNs = new HashMap<>();
     private final SeededRandom random;
     private final SimulatedDisk disk;
     private final int capacity;
     private final int nameBytes;
     private final boolean isSynced;
+    private final int idleMax;
     private ChurnGateway gateway;
+    private long nowNs;
 
     private record Ticket(String name, long token) {}
 
@@ -74,12 +79,15 @@ final class Churn {
         capacity = (int) random.between(1, 8);
         nameBytes = random.once(40) ? (int) random.between(12, 40) : 1024;
         isSynced = random.once(60);
+        idleMax = random.once(50) ? (int) random.between(1, 3) : Integer.MAX_VALUE;
     }
 
     void run() {
         restart();
         for (int step = 0; step < STEPS; step++) {
             try {
+                nowNs += TimeUnit.SECONDS.toNanos(random.below(8));
+                gateway.rules.onTurn(nowNs, 0);
                 act();
                 checkMarks();
             } catch (final ProcessDiedException died) {
@@ -97,6 +105,7 @@ final class Churn {
                 losePower();
             }
             gateway = new ChurnGateway(disk, capacity, nameBytes, isSynced);
+            gateway.fences.idleMax(idleMax);
             gateway.journal.dieAfter(random.once(30) ? random.below(8) : Integer.MAX_VALUE);
             try {
                 gateway.start(this::onResponse);
@@ -108,6 +117,9 @@ final class Churn {
         assertEquals(
                 gateway.fences.reclaimedToken(), ChurnGateway.audit(disk), "the records alone give the same minimum");
         gateway.journal.dieAfter(random.below(120));
+        gateway.rules.onTurn(nowNs, 0);
+        graceEndsNs.clear();
+        startGracePeriods(FenceTable.NO_SESSION);
         clients.clear();
         sessions.clear();
         while (sessions.size() < SESSIONS) {
@@ -153,6 +165,7 @@ final class Churn {
             expect(session, ticket, false);
             gateway.rules.requests().onRead(session, 0, request(ticket));
         } else if (action < 64) {
+            startGracePeriods(session.number());
             gateway.rules.onEnd(session, SessionEnd.CLIENT_GONE);
             sessions.remove(session);
             connect();
@@ -181,9 +194,22 @@ final class Churn {
     private void open(final Session session, final Ticket ticket) {
         final long before = gateway.fences.reclaimedToken();
         expect(session, ticket, false);
+        final boolean isFull = gateway.fences.checkOpen(request(ticket), true, true) == Verdict.TABLE_FULL;
         gateway.rules.requests().onOpen(session, 0, request(ticket));
+        graceEndsNs.keySet().removeIf(held -> held.name().equals(ticket.name()));
+        graceEndsNs.values().removeIf(endNs -> endNs <= nowNs);
+        final boolean isLost = graceEndsNs.keySet().removeIf(held -> find(held.name()) == FenceTable.NO_HANDLE);
+        assertFalse(isLost && !isFull, "a table with room reclaimed a fence in its grace period");
         if (gateway.fences.reclaimedToken() > before) {
-            see("reclaimed");
+            see(isFull ? "reclaimed" : "reclaimed with room");
+        }
+    }
+
+    private void startGracePeriods(final long user) {
+        for (int handle = 0; handle < gateway.fences.size(); handle++) {
+            if (!gateway.fences.isVacant(handle) && gateway.fences.user(handle) == user) {
+                graceEndsNs.put(tickets.get((int) gateway.fences.token(handle) - 1), nowNs + GRACE_NS);
+            }
         }
     }
 

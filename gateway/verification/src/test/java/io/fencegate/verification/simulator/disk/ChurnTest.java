@@ -28,6 +28,7 @@ class ChurnTest {
 
         for (final String event : List.of(
                 "reclaimed",
+                "reclaimed with room",
                 "start interrupted",
                 "OPEN_REFUSED STALE_TOKEN",
                 "OPEN_REFUSED TABLE_FULL",
