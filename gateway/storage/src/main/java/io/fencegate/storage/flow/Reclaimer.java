@@ -72,7 +72,7 @@ final class Reclaimer {
         if (fences.countWithoutRecord() < surplusFrom) {
             return false;
         }
-        if (unclaimed.queue.isEmpty()) {
+        if (unclaimed.lowest.isEmpty()) {
             scan();
         }
         if (2L * unclaimed.found >= fences.idleMax()) {
@@ -80,7 +80,7 @@ final class Reclaimer {
         }
         // Most are in use, or may be. Reclaiming the few others would refuse grants that are only moments old.
         surplusFrom = (long) fences.countWithoutRecord() + fences.idleMax() - unclaimed.found;
-        unclaimed.queue.clear();
+        unclaimed.lowest.clear();
         unclaimed.isComplete = false;
         return false;
     }
@@ -90,7 +90,7 @@ final class Reclaimer {
      * change of leader would add to them, until the table is full.
      */
     boolean reclaimExcess() {
-        if (unclaimed.found <= fences.idleMax() || unclaimed.queue.isEmpty()) {
+        if (unclaimed.found <= fences.idleMax() || unclaimed.lowest.isEmpty()) {
             return false;
         }
         unclaimed.found--;
@@ -140,7 +140,7 @@ final class Reclaimer {
 
     /** Only a pass finds the fences whose grace period is over. */
     private boolean isRescanDue() {
-        return !inGrace.queue.isEmpty() && nowNs - scanNs >= RESCAN_INTERVAL_NS;
+        return !inGrace.lowest.isEmpty() && nowNs - scanNs >= RESCAN_INTERVAL_NS;
     }
 
     private void scan() {
@@ -154,7 +154,7 @@ final class Reclaimer {
         }
         for (int handle = 0; handle < fences.size(); handle++) {
             if (isIdle(handle)) {
-                candidatesOf(handle).offer(handle);
+                candidatesOf(handle).select(handle);
             }
         }
         unclaimed.sort();
@@ -193,16 +193,16 @@ final class Reclaimer {
 
     /** The next fences to reclaim, either of those in their grace period or of the other idle ones. */
     private final class Candidates {
-        private LowestTokens queue = new LowestTokens(0);
+        private LowestTokens lowest = new LowestTokens(0);
         private boolean isComplete;
         private int found;
         private int survivors;
 
         void reset(final int batch) {
-            if (batch >= 2 * queue.capacity()) {
-                queue = new LowestTokens(batch);
+            if (batch >= 2 * lowest.capacity()) {
+                lowest = new LowestTokens(batch);
             }
-            queue.clear();
+            lowest.clear();
             found = 0;
             survivors = 0;
         }
@@ -212,28 +212,28 @@ final class Reclaimer {
             survivors += isSurvivor(handle) ? 1 : 0;
         }
 
-        void offer(final int handle) {
+        void select(final int handle) {
             // Grace periods can leave very few other fences. Sparing some of those would cost a pass for each open.
-            final boolean isScarce = this == unclaimed && inGrace.found > 0 && found <= queue.capacity();
+            final boolean isScarce = this == unclaimed && inGrace.found > 0 && found <= lowest.capacity();
             if (isScarce || 2 * survivors > found || !isSurvivor(handle)) {
-                queue.offer(handle, fences.token(handle));
+                lowest.offer(handle, fences.token(handle));
             }
         }
 
         void sort() {
-            queue.sort();
-            isComplete = queue.size() == found;
+            lowest.sort();
+            isComplete = lowest.size() == found;
         }
 
         void append(final int handle) {
-            isComplete = isComplete && queue.tryAppend(handle, fences.token(handle));
+            isComplete = isComplete && lowest.tryAppend(handle, fences.token(handle));
         }
 
         int take() {
-            while (!queue.isEmpty()) {
-                final int handle = queue.handle();
-                final boolean isUnchanged = fences.token(handle) == queue.token();
-                queue.remove();
+            while (!lowest.isEmpty()) {
+                final int handle = lowest.handle();
+                final boolean isUnchanged = fences.token(handle) == lowest.token();
+                lowest.remove();
                 if (isUnchanged && isIdle(handle) && (this == inGrace || candidatesOf(handle) == this)) {
                     if (isDurable(handle)) {
                         return handle;
