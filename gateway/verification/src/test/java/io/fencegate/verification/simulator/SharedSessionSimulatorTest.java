@@ -86,10 +86,9 @@ final class SharedSessionSimulatorTest {
     private void start(final long seed, final int refusedPercent) {
         random = new SeededRandom(seed);
         final FaultCounters counters = new FaultCounters();
-        // The delay is fixed: if commits overtake each other, the simulated leader loses responses without noticing.
         final Network network = new Network(
                 scheduler,
-                new NetworkSettings(false, 5 * MILLI_NS, 5 * MILLI_NS, 0, 0, 0, 0, 1),
+                new NetworkSettings(false, MILLI_NS, 20 * MILLI_NS, 0, 0, 0, 0, 1),
                 random.of("network"),
                 counters);
         final ClusterSettings settings = new ClusterSettings(

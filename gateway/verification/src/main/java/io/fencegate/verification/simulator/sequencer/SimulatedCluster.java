@@ -47,6 +47,7 @@ public final class SimulatedCluster {
     private long life = 1;
     private int leader = NOBODY;
     private long leaderlessSinceNs;
+    private int entriesAtElection;
     private int entriesKept = Integer.MAX_VALUE;
     private Consumer<byte[]> eavesdropper = message -> {};
 
@@ -139,6 +140,7 @@ public final class SimulatedCluster {
         log.add(new LogEntry(LogEntry.Kind.TERM, term, elected.clockMs(), leader, null, null));
         auditor.begin(log, term, elected.clockMs());
         write(event(EventKind.TERM_BEGAN).token(term));
+        entriesAtElection = log.size();
         elected.applyUpTo(log.size());
         for (final NodeSession session : elected.sessions()) {
             send(
@@ -266,9 +268,7 @@ public final class SimulatedCluster {
 
     boolean onEgress(final SimulatedNode node, final NodeSession session, final byte[] message) {
         auditor.onEgress(node.applied(), log.get(node.applied() - 1), message);
-        if (node.index() != leader
-                || node.applied() < log.size()
-                || session.route().client() == null) {
+        if (node.index() != leader || isResponseLost(node) || session.route().client() == null) {
             return true;
         }
         if (random.once(settings.egressRefusedPercent())) {
@@ -279,6 +279,14 @@ public final class SimulatedCluster {
         final long connection = session.route().connection();
         send(session.route(), new Egress(Egress.Kind.ANSWER, connection, session.id(), leader, message));
         return true;
+    }
+
+    /**
+     * A new leader does not respond to the entries that it replays. Runs without check-ins also lose the responses to all
+     * but the last entry of one commit. Aeron does not: only a client that repeats every command tolerates that.
+     */
+    private boolean isResponseLost(final SimulatedNode node) {
+        return node.applied() < (settings.hasCheckIns() ? entriesAtElection : log.size());
     }
 
     private void send(final Route route, final Egress egress) {
