@@ -2,6 +2,7 @@ package io.fencegate.verification.simulator;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseLimit;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.Token;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.verification.checker.fact.Findings;
@@ -102,7 +103,8 @@ public final class Simulation {
                 counters,
                 settings.times(),
                 WRITE_TIMEOUT_NS,
-                plan.hasLogs());
+                plan.hasLogs(),
+ settings.cluster().hasCheckIns());
         intruder = new Intruder(clientContext, random.of("stranger"));
         operator = new KeyOperator(clientContext, keys, this::onKeysChanged, random.of("operator"));
         if (plan.has(StimulusKind.INIT)) {
@@ -119,6 +121,7 @@ public final class Simulation {
                 network,
                 this::nodes,
                 settings,
+                Partition.WHOLE,
                 new CheckInChecker(scheduler, counters, findings),
                 counters,
                 history);

@@ -7,7 +7,6 @@ import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Objection;
 import io.fencegate.core.checkin.Server;
-import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.verification.simulator.environment.Actor;
@@ -236,7 +235,7 @@ public final class MemberSite {
 
     private Server server() {
         final JournalEntry journal =
-                new JournalEntry(Partition.WHOLE, JOURNAL_ID, isSource ? floor : 0, MEMBERS_DIGEST, "members");
+                new JournalEntry(context.partition(), JOURNAL_ID, isSource ? floor : 0, MEMBERS_DIGEST, "members");
         return new Server(role, member.id(), journal, floor, member.id() + 1, false);
     }
 
@@ -264,7 +263,7 @@ public final class MemberSite {
                 context.checker().report("a member votes with an outdated log: member=" + member.id());
             }
             role = Server.Role.MEMBER;
-            SiteContext.SCOPE.bindSeals(member.sealer(), floor);
+            context.scope().bindSeals(member.sealer(), floor);
             context.checker().tickets().check(floor, member.sealer());
             newSession();
             report();

@@ -6,7 +6,6 @@ import io.fencegate.core.checkin.CheckInState;
 import io.fencegate.core.checkin.FloorEvidence;
 import io.fencegate.core.checkin.Intent;
 import io.fencegate.core.checkin.Server;
-import io.fencegate.core.grant.Partition;
 import io.fencegate.core.registry.CheckIn;
 import io.fencegate.core.registry.JournalEntry;
 import io.fencegate.verification.history.Event;
@@ -230,8 +229,8 @@ public final class Site {
         record(isChecked ? "SERVING" : "SERVING_UNCHECKED", directory.floor);
         context.checker().onServing(run);
         isServing = true;
-        gateway.serve();
-        SiteContext.SCOPE.bindSeals(gateway.sealer(), directory.floor);
+        gateway.serve(context.scope());
+        context.scope().bindSeals(gateway.sealer(), directory.floor);
         context.checker().tickets().check(directory.floor, gateway.sealer());
         newSession();
         report();
@@ -290,7 +289,7 @@ public final class Site {
     }
 
     private JournalEntry entry() {
-        return new JournalEntry(Partition.WHOLE, directory.disk.journalId(), directory.floor, 0, location);
+        return new JournalEntry(context.partition(), directory.disk.journalId(), directory.floor, 0, location);
     }
 
     private JournalSummary summary() {

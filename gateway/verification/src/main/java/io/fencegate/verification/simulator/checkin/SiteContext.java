@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the sites of a run share.
+ * What the sites of a partition share.
  *
  * @param scheduler of the run
  * @param network of the run
  * @param nodes returns the sequencer's nodes, once the run has begun
  * @param settings of the run
- * @param checker of all check-ins
+ * @param partition that the sites serve
+ * @param checker of its check-ins
  * @param counters of faults
  * @param history of the run
  */
@@ -28,9 +29,12 @@ public record SiteContext(
         Network network,
         Supplier<List<Actor>> nodes,
         RunSettings settings,
+        Partition partition,
         CheckInChecker checker,
         FaultCounters counters,
         History history) {
-    /** The scope of every site's gateway. */
-    static final GatewayScope SCOPE = new GatewayScope(IssuerRule.SEQUENCER, Partition.WHOLE, true);
+    /** Returns the scope of every site's gateway. */
+    GatewayScope scope() {
+        return new GatewayScope(IssuerRule.SEQUENCER, partition, true);
+    }
 }

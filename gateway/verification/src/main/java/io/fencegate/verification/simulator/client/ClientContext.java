@@ -20,6 +20,7 @@ import java.util.List;
  * @param times of calls
  * @param writeTimeoutNs how long a writer tries to settle its writes
  * @param hasLogs whether clients ask for offsets, and take resources over
+ * @param hasCheckIns whether the gateway checks in, so that seals may be bound to its floor
  */
 public record ClientContext(
         Scheduler scheduler,
@@ -30,4 +31,5 @@ public record ClientContext(
         FaultCounters counters,
         CallTimes times,
         long writeTimeoutNs,
-        boolean hasLogs) {}
+        boolean hasLogs,
+        boolean hasCheckIns) {}

@@ -1,5 +1,7 @@
 package io.fencegate.verification.simulator.client;
 
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.gateway.SealRetry;
 import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.CommandKind;
@@ -27,6 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Holding implements LeaseMachine.Listener {
     private static final int UNWRITTEN_MAX = 2 * SimulatedClient.WRITES_MAX;
     private static final int REOPEN_PERCENT = 5;
+    private static final long NEVER = Long.MAX_VALUE;
 
     final String resource;
 
@@ -50,6 +53,8 @@ final class Holding implements LeaseMachine.Listener {
     private LeaseCommand healStep;
     private Grant grant;
     private WriterSession writer;
+    private SealRetry sealRetry;
+    private long resealNs = NEVER;
     private boolean hasTriedHeal;
     private boolean isLost;
     private int unwritten;
@@ -84,6 +89,11 @@ final class Holding implements LeaseMachine.Listener {
     }
 
     void acquire(final long ttlMs, final long waitMs) {
+        sealRetry = new SealRetry();
+        startAcquire(ttlMs, waitMs);
+    }
+
+    private void startAcquire(final long ttlMs, final long waitMs) {
         forgetGrant();
         op = calls.onAcquireCalled(resource, client.clientId());
         operation = LeaseMachine.State.ACQUIRING;
@@ -132,6 +142,7 @@ final class Holding implements LeaseMachine.Listener {
         }
         writer = null;
         grant = null;
+        resealNs = NEVER;
         unwritten = 0;
         isLost = false;
     }
@@ -210,6 +221,26 @@ final class Holding implements LeaseMachine.Listener {
         healStep = null;
         operation = LeaseMachine.State.HEALING;
         lease.heal(grant, new Fence(life.fenceToken(), life.fenceClientId(), life.proof()), client.realNs());
+        return true;
+    }
+
+    /** Acquires a kept lease again, for a new seal, if {@link SealRetry} allows that. Returns whether it did. */
+    boolean tryReseal() {
+        final WriterLife life = writer.life();
+        if (lease.state() != LeaseMachine.State.KEEPING || life.opened() != null) {
+            return false;
+        }
+        final long nowNs = client.realNs();
+        if (resealNs == NEVER
+                && life.stopReason() == StopReason.REFUSED
+                && sealRetry.shouldRetry(new RefusedException(life.verdict(), resource, grant.token(), ""), nowNs)) {
+            resealNs = nowNs + SealRetry.PAUSE_NS;
+        }
+        if (nowNs < resealNs) {
+            return false;
+        }
+        client.count(FaultKind.SEAL_RETRIED);
+        startAcquire(grant.ttlMs(), 0);
         return true;
     }
 

@@ -265,7 +265,7 @@ public final class SimulatedClient extends Actor {
         writers.work(nowNs, gateway);
         for (final Holding holding : open) {
             holding.recordOutcomes();
-            if (heals && holding.tryHeal()) {
+            if (heals && holding.tryHeal() || context.hasCheckIns() && holding.tryReseal()) {
                 wake(0);
             }
         }

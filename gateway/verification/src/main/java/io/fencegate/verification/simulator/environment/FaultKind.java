@@ -181,6 +181,8 @@ public enum FaultKind {
     REFUSED_FLOOR_TOO_LOW("refused as FLOOR_TOO_LOW"),
     /** An operator runs {@code init --replace}, as a refusal says. */
     ADVICE_FOLLOWED("init --replace after a refusal"),
+    /** A holder acquires its lease again, because the seal was not yet bound to the gateway's floor. */
+    SEAL_RETRIED("retry after BAD_SEAL"),
     /** A gateway lacks an acknowledged fence, in one of the cases that no check-in can detect. */
     FENCE_LOSS_UNDETECTABLE("undetectable loss of a fence"),
     /** The directories of most members are put back to snapshots. */

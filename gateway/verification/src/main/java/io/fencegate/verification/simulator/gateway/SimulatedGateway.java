@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.gateway;
 
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.TokenCeiling;
@@ -66,7 +67,7 @@ public final class SimulatedGateway extends Actor {
     private Supervisor supervisor = new Supervisor() {
         @Override
         public void onRecovered() {
-            serve();
+            serve(GatewayScope.DEFAULT);
         }
     };
 
@@ -229,10 +230,10 @@ public final class SimulatedGateway extends Actor {
     }
 
     /** Accepts sessions from now on. After recovery. */
-    public void serve() {
+    public void serve(final GatewayScope scope) {
         sealer = Sealer.of(settings.keys().read());
         final RulesContext parts = new RulesContext(
-                fences, sealer, journal, journal, settings.disk().isSyncedFirst());
+                fences, sealer, journal, journal, settings.disk().isSyncedFirst(), scope);
         frontEnd.serve(
                 new ServingRules(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()),
                 new Hosting(),
