@@ -15,6 +15,7 @@ import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.host.SyncDelay;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,9 +35,10 @@ import picocli.CommandLine.Option;
             "Test the packaged product's features together.",
             "Clients write, delete, follow, take over and run jobs on a single and a replicated partition, also"
                     + " through proxies, while checkpoints, retention, backups, restores, rollbacks, imports, full disks,"
-                    + " pauses, stops and kills happen in random order. The gateways, the readers and every backup are"
+                    + " slow disks, secret rotations, pauses, stops and kills happen in random order."
+ + " The gateways, the readers and every backup are"
                     + " compared with a model."
-                    + " Needs root, nftables and iproute2."
+                    + " Needs root, nftables, iproute2 and a C compiler."
         },
         footer = {
             "",
@@ -78,7 +80,13 @@ public final class CombinedCommand extends IsolatedCommand {
     @Override
     public Integer call() {
         requirePositive("the time", "--minutes", minutes);
-        return isolate(Network::obstacle, keep, () -> run(seedOption.draw()));
+        return isolate(CombinedCommand::obstacle, keep, () -> run(seedOption.draw()));
+    }
+
+    /** Returns why this machine cannot run the test, or null if it can. */
+    static String obstacle() {
+        final String obstacle = Network.obstacle();
+        return obstacle != null ? obstacle : SyncDelay.obstacle();
     }
 
     private boolean run(final long first) {
@@ -88,6 +96,7 @@ public final class CombinedCommand extends IsolatedCommand {
                 home,
                 checkout == null ? Installation.checkout() : checkout,
                 isQuickCheck() ? Installation.Kind.QUICK_LINKED : Installation.Kind.QUICK);
+        SyncDelay.build();
         final long fromNs = System.nanoTime();
 
         final Coverage<Count> totals = new Coverage<>(Count.class);

@@ -1,10 +1,13 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.error.NotReachableException;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.client.Followers;
+import io.fencegate.verification.combined.client.Logins;
 import io.fencegate.verification.combined.client.TokenProbe;
 import io.fencegate.verification.combined.client.WriteLoad;
 import io.fencegate.verification.combined.model.Count;
@@ -16,10 +19,13 @@ import io.fencegate.verification.harness.deployment.Addresses;
 import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
+import io.fencegate.verification.harness.deployment.SecretRotation;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,22 +45,27 @@ final class PartitionRun implements AutoCloseable {
     private final WriteLoad load;
     private final Followers followers;
     private final TokenProbe probe;
+    private final Logins logins;
+    private final boolean isProxied;
     private Gateway gateway;
     private Gateway previous;
     private SupervisedServer proxy;
     private int gateways;
-    private int moves;
 
-    /** Starts nothing yet. The settings apply to each of the partition's gateways. */
+    /** Starts nothing yet. The plan's settings apply to each of the partition's gateways. */
     PartitionRun(
             final PackagedDeployment deployment,
             final String aeronDirectory,
             final int index,
-            final Map<String, String> settings,
+            final Plan plan,
             final Random random) {
         this.deployment = deployment;
         contents = new ContentCheck(deployment, aeronDirectory, counts);
-        this.settings = settings;
+        logins = new Logins(deployment);
+        isProxied = index == plan.proxied();
+        settings = new TreeMap<>(plan.settings());
+        settings.put(Settings.GATEWAY_CREDENTIALS_FILE.name(), logins.credentials().toString());
+        settings.putAll(operatorSettings());
         model = new PartitionModel(index);
         load = new WriteLoad(model, counts, aeronDirectory, random);
         followers = new Followers(deployment, model, counts);
@@ -149,29 +160,48 @@ final class PartitionRun implements AutoCloseable {
         gateway = next;
         if (isMoved) {
             stopProxy();
-            proxy = deployment.localProxy(model.index(), joinGateways(Addresses::gatewayChannels));
+            proxy = deployment.localProxy(model.index(), joinGateways(Addresses::gatewayChannels), operatorSettings());
             proxy.start();
         }
         gateway.start();
         if (isMoved) {
-            load.connect(loadUrl(), url(WriteLoad.TIMEOUT));
+            final String direct = url(WriteLoad.TIMEOUT);
+ load.connect(connect(isProxied ? proxyUrl(WriteLoad.TIMEOUT) : direct), direct);
         }
         followers.follow(gateway);
     }
 
-    /** The load goes through the proxy at every other move, and one partition begins that way. */
-    private String loadUrl() {
-        if ((model.index() + moves++) % 2 == 0) {
-            return url(WriteLoad.TIMEOUT);
-        }
-        return "fencegate+tcp://127.0.0.1:" + PackagedDeployment.proxyPort(model.index()) + "?timeout="
-                + WriteLoad.TIMEOUT.toMillis() + "ms";
+    private Map<String, String> operatorSettings() {
+        return Map.of(Settings.CLIENT_CREDENTIALS_FILE.name(), logins.operator().toString());
     }
 
-    /** Returns a connection string with a timeout. */
+    /** A proxy's first login also waits for the other partition, which may be down, and so can time out. */
+    private FencegateConnection connect(final String url) {
+        return deployment.supervisor().awaitResult("a connection to " + url, () -> {
+            try {
+                return Optional.of(FencegateConnection.connect(url));
+            } catch (final NotReachableException slow) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    SecretRotation rotation() {
+        return new SecretRotation(deployment, logins.credentials(), logins.application(model.index()));
+    }
+
+    /** Returns the application's connection string for the partition's proxy. */
+    String proxyUrl(final Duration timeout) {
+        return "fencegate+tcp://127.0.0.1:" + PackagedDeployment.proxyPort(model.index()) + query(timeout);
+    }
+
+    /** Returns the application's direct connection string. */
     String url(final Duration timeout) {
-        return "fencegate://" + PackagedDeployment.SEQUENCER.members() + "?timeout=" + timeout.toMillis()
-                + "ms&gateway=" + joinGateways(Addresses::members);
+        return "fencegate://" + PackagedDeployment.SEQUENCER.members() + query(timeout) + "&gateway=" + joinGateways(Addresses::members);
+    }
+
+    private String query(final Duration timeout) {
+        return "?timeout=" + timeout.toMillis() + "ms&credentials=" + logins.application(model.index());
     }
 
     /** The load uses the names of this partition only, so the first address of any other will do. */

@@ -39,7 +39,8 @@ final class PartitionSteps {
                 backups,
                 new RollbackSteps(partition, servers, backups, random),
                 new SequencerSteps(partition, sequencer, random),
-                new ClientSteps(partition, servers, random));
+                new ClientSteps(partition, servers, random),
+ new RelayedSteps(partition, servers));
     }
 
     /**
@@ -56,7 +57,7 @@ final class PartitionSteps {
                     current = "step " + (i + 1) + "/" + entries.size() + " " + entries.get(i);
                     final long fromNs = System.nanoTime();
                     final Step step = entries.get(i).step();
-                    sequencer.runStep(step.losesLeases(), () -> take(step));
+                    sequencer.runStep(step.runsAlone(), () -> take(step));
                     terminal.printNotice(
                             current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
                     totals.add(Count.STEPS);

@@ -15,9 +15,10 @@ import java.util.TreeMap;
  * is replicated from its first import on.
  *
  * @param settings the settings of all gateways
+ * @param proxied the partition whose load goes through its proxy
  * @param entries the steps in order
  */
-record Plan(Map<String, String> settings, List<Entry> entries) {
+record Plan(Map<String, String> settings, int proxied, List<Entry> entries) {
     /** The capacity of the fence table: the resources that have records, and three more. */
     static final int FENCES = PartitionModel.RESOURCES + 7;
 
@@ -48,6 +49,8 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             Step.STALL_SEQUENCER,
             Step.RESTART_PROXY);
 
+    private static final List<Step> SHORT_BOTH = List.of(Step.SHORT_LIVED_CLIENTS, Step.RETAIN_LEASE, Step.ROTATE_SECRET, Step.SLOW_DISK);
+
     /** A step, and the partition that it happens to. */
     record Entry(int partition, Step step) {
         @Override
@@ -65,7 +68,12 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
         entries.add(0, new Entry(REPLICATED, Step.IMPORT));
         // First, so that the other steps meet the token floor that it leaves.
         entries.add(0, new Entry(SINGLE, Step.LOSE_WITNESS));
-        return new Plan(smallLimits(), entries);
+        // Last, so that they meet restored gateways and a rebuilt sequencer.
+        for (final Step step : SHORT_BOTH) {
+            entries.add(new Entry(SINGLE, step));
+            entries.add(new Entry(REPLICATED, step));
+        }
+        return new Plan(smallLimits(), REPLICATED, entries);
     }
 
     /** Returns a round whose settings and steps are drawn at random. */
@@ -82,7 +90,7 @@ record Plan(Map<String, String> settings, List<Entry> entries) {
             entries.add(new Entry(step == Step.IMPORT || random.nextInt(5) < 3 ? REPLICATED : SINGLE, step));
         }
         entries.add(random.nextInt(1 + count / 5), new Entry(REPLICATED, Step.IMPORT));
-        return new Plan(settings, entries);
+        return new Plan(settings, random.nextInt(PartitionModel.COUNT), entries);
     }
 
     /** With the defaults, a light load would never fill a segment, the fence table or the Raft log. */

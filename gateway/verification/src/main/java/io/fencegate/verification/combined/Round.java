@@ -2,6 +2,7 @@ package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.output.CommandException;
 import io.fencegate.assembly.output.Terminal;
+import io.fencegate.verification.combined.client.Logins;
 import io.fencegate.verification.combined.model.Count;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.harness.Await;
@@ -30,6 +31,7 @@ final class Round {
             final Plan plan,
             final Random random) {
         this.deployment = deployment;
+        new Logins(deployment).create();
         deployments.add(deployment.forOtherThread());
         sequencer = new SharedSequencer(deployments.get(0));
         deployment.supervisor().whileWaiting(sequencer::supervise);
@@ -38,7 +40,7 @@ final class Round {
             own.supervisor().whileWaiting(this::checkNotFailed);
             deployments.add(own);
             final PartitionRun partition =
-                    new PartitionRun(own, aeronDirectory, index, plan.settings(), new Random(random.nextLong()));
+                    new PartitionRun(own, aeronDirectory, index, plan, new Random(random.nextLong()));
             partitions.add(new PartitionSteps(terminal, partition, sequencer, plan, new Random(random.nextLong())));
         }
     }

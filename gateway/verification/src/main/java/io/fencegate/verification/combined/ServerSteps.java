@@ -9,7 +9,9 @@ import io.fencegate.verification.harness.deployment.Gateway;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
+import io.fencegate.verification.harness.host.SyncDelay;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
@@ -19,6 +21,12 @@ final class ServerSteps {
     static final long SPACE_NOTICED_MS = 1_000;
 
     private static final int MEMBERS = 3;
+
+    /** An open or a write waits for two syncs at most, which is within the timeout of the load. */
+    private static final Duration SYNC_SLOW = Duration.ofSeconds(1);
+
+    /** Long enough for a slow leader to hand over. */
+    private static final long SLOW_MS = 6_000;
 
     private final PartitionRun partition;
     private final PackagedDeployment deployment;
@@ -161,6 +169,16 @@ final class ServerSteps {
             // It may be about to exit.
             gateway.stop(List.of(node), false);
             gateway.start();
+        }
+    }
+
+    /** Slows each node's syncs in turn, and so a leader's too. Writes must go on meanwhile. */
+    void slowDisks() {
+        for (final Member node : partition.gateway().nodes()) {
+            SyncDelay.set(node.disk().root(), SYNC_SLOW);
+            deployment.supervisor().sleep(SLOW_MS);
+            partition.awaitWrites(1);
+            SyncDelay.set(node.disk().root(), Duration.ZERO);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.verification.combined.client.Logins;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -22,10 +24,7 @@ final class SharedSequencer {
         this.deployment = deployment;
     }
 
-    /**
-     * Runs a partition's step. One in which the sequencer loses data runs alone, because nothing detects a gateway that
-     * is rolled back together with it.
-     */
+    /** Runs a partition's step, alone or beside those of the other partitions. */
     void runStep(final boolean isAlone, final Runnable step) {
         final Lock turn = isAlone ? turns.writeLock() : turns.readLock();
         turn.lock();
@@ -46,7 +45,9 @@ final class SharedSequencer {
     }
 
     private synchronized void start(final List<String> options) {
-        node = deployment.startSequencer(options);
+        final List<String> all = new ArrayList<>(options);
+        all.add("--set=" + Settings.SEQUENCER_CREDENTIALS_FILE.name() + "=" + new Logins(deployment).credentials());
+        node = deployment.startSequencer(all);
         deployment.await("the sequencer to be ready", node::isReady);
     }
 

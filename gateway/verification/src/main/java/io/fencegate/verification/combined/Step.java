@@ -30,7 +30,11 @@ enum Step {
     REBUILD_SEQUENCER(1, steps -> steps.sequencer.rebuild()),
     ROLL_BACK_SEQUENCER(1, steps -> steps.sequencer.rollBack()),
     TIME_OUT(1, steps -> steps.clients.timeOutWrites(false)),
-    TIME_OUT_ON_FULL_DISK(2, steps -> steps.clients.timeOutWrites(true));
+    TIME_OUT_ON_FULL_DISK(2, steps -> steps.clients.timeOutWrites(true)),
+    SLOW_DISK(1, steps -> steps.servers.slowDisks()),
+    ROTATE_SECRET(1, steps -> steps.relayed.rotateSecret()),
+    RETAIN_LEASE(1, steps -> steps.relayed.retainLease()),
+    SHORT_LIVED_CLIENTS(1, steps -> steps.relayed.runShortLivedClients());
 
     /** What carries out the steps of one partition. */
     record Actions(
@@ -38,7 +42,8 @@ enum Step {
             BackupSteps backups,
             RollbackSteps rollbacks,
             SequencerSteps sequencer,
-            ClientSteps clients) {}
+            ClientSteps clients,
+            RelayedSteps relayed) {}
 
     private final int weight;
     private final Consumer<Actions> action;
@@ -53,9 +58,12 @@ enum Step {
         return weight;
     }
 
-    /** Returns whether the sequencer loses data in it. */
-    boolean losesLeases() {
-        return this == REBUILD_SEQUENCER || this == ROLL_BACK_SEQUENCER;
+    /**
+     * Returns whether no other step may run meanwhile. Nothing detects a gateway that is rolled back together with the
+     * sequencer, and a paused gateway would miss a new secret.
+     */
+    boolean runsAlone() {
+        return this == REBUILD_SEQUENCER || this == ROLL_BACK_SEQUENCER || this == ROTATE_SECRET;
     }
 
     void run(final Actions actions) {

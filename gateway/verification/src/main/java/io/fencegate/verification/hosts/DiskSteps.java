@@ -7,6 +7,7 @@ import io.fencegate.assembly.output.ExitCode;
 import io.fencegate.assembly.output.Terminal;
 import io.fencegate.verification.harness.Checks;
 import io.fencegate.verification.harness.deployment.Member;
+import io.fencegate.verification.harness.host.SyncDelay;
 import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.time.Duration;
@@ -52,9 +53,9 @@ final class DiskSteps {
     private void slowAll() {
         final Status before = watch.awaitHealthy();
         terminal.printNotice("disks of all hosts");
-        servers.forEach(host -> SyncDelay.set(host.id(), Duration.ofSeconds(SYNC_SECONDS_MAX)));
+        servers.forEach(host -> SyncDelay.set(host.disk().root(), Duration.ofSeconds(SYNC_SECONDS_MAX)));
         supervisor.sleep(HUNG_MS);
-        servers.forEach(host -> SyncDelay.set(host.id(), Duration.ZERO));
+        servers.forEach(host -> SyncDelay.set(host.disk().root(), Duration.ZERO));
         holders.awaitWrites();
         final Status after = watch.awaitHealthy();
         for (final String role : List.of(GATEWAY, SEQUENCER)) {
@@ -88,10 +89,10 @@ final class DiskSteps {
     }
 
     private void delaySyncs(final Member host, final Duration delay, final long durationMs) {
-        SyncDelay.set(host.id(), delay);
+        SyncDelay.set(host.disk().root(), delay);
         supervisor.sleep(durationMs);
         awaitServiceWithout(host);
-        SyncDelay.set(host.id(), Duration.ZERO);
+        SyncDelay.set(host.disk().root(), Duration.ZERO);
     }
 
     private void fill(final Member host) {

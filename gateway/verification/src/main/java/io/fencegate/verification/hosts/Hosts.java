@@ -7,9 +7,11 @@ import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
 import io.fencegate.verification.harness.deployment.PackagedDeployment;
+import io.fencegate.verification.harness.deployment.SecretRotation;
 import io.fencegate.verification.harness.host.Disk;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.host.SyncDelay;
 import io.fencegate.verification.harness.workload.ClusterWorkload;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -36,14 +38,12 @@ final class Hosts {
     /** What clients are given. */
     static final String URL = "fencegate://" + MEMBERS + "?gateway=auto";
 
-    private final boolean delaysSyncs;
     private final Installation installation;
     private final PackagedDeployment deployment;
     private final List<Member> servers;
 
     /** Creates the hosts with empty disks, and a certificate. Their syncs obey {@link SyncDelay} if that is asked for. */
     Hosts(final Installation installation, final boolean delaysSyncs) {
-        this.delaysSyncs = delaysSyncs;
         this.installation = installation;
         new Network(COUNT);
         deployment = new PackagedDeployment(installation, MountNamespace.ROOT, false);
@@ -81,6 +81,10 @@ final class Hosts {
     /** Runs {@code fencegate credentials} on the secret file, which the hosts share. */
     void changeCredentials(final Object... args) {
         deployment.run("credentials", SECRET, List.of(args));
+    }
+
+    SecretRotation rotationOf(final Path login) {
+        return new SecretRotation(deployment, SECRET, login);
     }
 
     void createSecret() {
@@ -141,7 +145,7 @@ final class Hosts {
 
     private List<String> on(final int host, final String... args) {
         final List<String> command = new ArrayList<>(Network.enter(host));
-        command.addAll(installation.command(delaysSyncs ? SyncDelay.environment(host) : List.of(), List.of(args)));
+        command.addAll(installation.command(SyncDelay.environment(directory(host)), List.of(args)));
         return command;
     }
 

@@ -10,6 +10,7 @@ import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.deployment.Evidence;
 import io.fencegate.verification.harness.host.Installation;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.host.SyncDelay;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -18,6 +18,7 @@ import io.fencegate.verification.harness.client.Operation;
 import io.fencegate.verification.harness.client.ProxyTunnel;
 import io.fencegate.verification.harness.deployment.Invocation;
 import io.fencegate.verification.harness.deployment.Member;
+import io.fencegate.verification.harness.deployment.SecretRotation;
 import io.fencegate.verification.harness.host.Network;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import io.fencegate.verification.harness.server.Supervisor;
@@ -45,9 +46,6 @@ final class HostsRun {
 
     /** Long enough for the others to elect a leader. */
     private static final long PAUSE_MS = 2_000;
-
-    /** Long enough for every host to read a changed secret file. */
-    private static final long RELOAD_MS = 3_000;
 
     private final List<Long> writesResumeMs = new ArrayList<>();
     private final List<Long> leasesResumeMs = new ArrayList<>();
@@ -163,22 +161,13 @@ final class HostsRun {
     private void startHolders() {
         hosts.changeCredentials("add", Holders.PRINCIPAL, "--client", Holders.LOGIN);
         hosts.allow(Holders.PRINCIPAL);
-        supervisor.sleep(RELOAD_MS);
+        supervisor.sleep(SecretRotation.RELOAD_MS);
         holders.start();
     }
 
-    /** The steps of docs/operate/security.md. The restarts then end every session that the old secret has opened. */
+    /** The restarts end every session that the old secret has opened. */
     private void rotateSecret() {
-        final Path next = MountNamespace.ROOT.resolve("new.login");
-        final String[] old = loginIn(Holders.LOGIN);
-        hosts.changeCredentials("rotate", Holders.PRINCIPAL, "--client", next);
-        supervisor.sleep(RELOAD_MS);
-        require(tunnel.ask(false, "AUTH", old[0], old[1]).startsWith("+OK"), "the old secret was refused too early");
-        Shell.run("mv", next.toString(), Holders.LOGIN.toString());
-        hosts.changeCredentials("retire", Holders.PRINCIPAL);
-        supervisor.await(
-                "the old secret to be refused",
-                () -> tunnel.ask(false, "AUTH", old[0], old[1]).startsWith("-WRONG_CREDENTIALS"));
+        hosts.rotationOf(Holders.LOGIN).run((name, secret) -> tunnel.ask(false, "AUTH", name, secret));
         for (final Member host : servers) {
             restart(host);
             holders.awaitWrites();

@@ -75,7 +75,7 @@ final class ProxiesRun {
         final Addresses addresses = Addresses.local(members, GATEWAY_PORT);
         gateway = new Gateway(deployment, new Gateway.Layout("gateway", partition, addresses, true, false, settings));
         proxies = IntStream.range(0, PROXIES)
-                .mapToObj(index -> deployment.localProxy(index, gateway.channel()))
+                .mapToObj(index -> deployment.localProxy(index, gateway.channel(), Map.of()))
                 .toList();
         deployment.supervisor().whileWaiting(javaClients::check);
     }

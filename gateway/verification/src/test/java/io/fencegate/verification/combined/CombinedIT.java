@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.verification.SharedClassData;
 import io.fencegate.verification.harness.ChaosRun;
-import io.fencegate.verification.harness.host.Network;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -24,12 +23,12 @@ class CombinedIT {
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     @Tag("full")
     void gatewaysFollowersAndBackupsMatchTheModel(final boolean isRandom) {
-        final String obstacle = Network.obstacle();
+        final String obstacle = CombinedCommand.obstacle();
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
-        // The steps of this seed include a full disk, a restore, rollbacks and a rebuild.
+        // The steps of this seed include a full disk, a restore, rollbacks, a rebuild and a rotation.
         final ChaosRun run = isRandom
-                ? ChaosRun.of("chaos", "combined", "--seed", "32", "--minutes", "1")
+                ? ChaosRun.of("chaos", "combined", "--seed", "935", "--minutes", "1")
                 : ChaosRun.of("chaos", "combined", "--seed", "1");
 
         assertEquals(0, run.exitCode(), run::toString);

@@ -9,6 +9,7 @@ import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
 import io.fencegate.verification.harness.TestPython;
 import io.fencegate.verification.harness.host.Network;
+import io.fencegate.verification.harness.host.SyncDelay;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -41,7 +41,7 @@ public final class ContentCheck {
     private static final int POLL_LIMIT = 4096;
 
     private final PackagedDeployment deployment;
-    private final String aeronDirectory;
+    private final ClientConfig config;
     private final Coverage<Count> counts;
 
     /**
@@ -58,7 +58,7 @@ public final class ContentCheck {
             final PackagedDeployment deployment, final String aeronDirectory, final Coverage<Count> counts) {
         this.deployment = deployment;
         this.counts = counts;
-        this.aeronDirectory = aeronDirectory;
+        config = new Logins(deployment).operatorConfig(aeronDirectory);
     }
 
     /**
@@ -68,7 +68,7 @@ public final class ContentCheck {
      */
     public void checkGateway(final Gateway gateway, final PartitionModel model, final long to) {
         try (FencegateClient client =
-                FencegateClient.connect(ClientConfig.of(aeronDirectory).withGateway(gateway.channel()))) {
+                FencegateClient.connect(config.withGateway(gateway.channel()))) {
             for (final ResourceModel resource : model.resources()) {
                 await(gateway, resource.name(), source -> tryCheck(source, client, gateway, resource, to));
             }

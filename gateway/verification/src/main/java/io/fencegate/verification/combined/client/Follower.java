@@ -30,6 +30,7 @@ final class Follower implements AutoCloseable {
                 List.of("--follow", "--json", "--timeout", "3m"),
                 List.of("--from", from),
                 List.of("--gateway", gateway.channel()),
+                List.of("--credentials", new Logins(deployment).operator()),
                 List.of("--dir", deployment.root().resolve("client")));
     }
 

@@ -92,12 +92,12 @@ public final class WriteLoad implements AutoCloseable {
     }
 
     /** Replaces the connections. The job's contenders use {@code directUrl}. The load must be paused. */
-    public void connect(final String url, final String directUrl) {
+    public void connect(final FencegateConnection next, final String directUrl) {
         if (connection != null) {
             logs.close();
             connection.close();
         }
-        connection = FencegateConnection.connect(url);
+        connection = next;
         logs.open(connection);
         job.open(directUrl + "&aeron-dir=" + aeronDirectory);
     }

@@ -4,6 +4,7 @@ import io.fencegate.assembly.config.Settings;
 import io.fencegate.assembly.directory.GatewayDirectory;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.verification.harness.host.Disk;
+import io.fencegate.verification.harness.host.SyncDelay;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ public final class Gateway implements AutoCloseable {
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
             final Path directory = isReplicated() ? GatewayDirectory.member(disk.root(), i) : disk.root();
-            final List<String> command = deployment.serverCommand(args, optionsOf(layout, i));
+            final List<String> command = deployment.serverCommand(SyncDelay.environment(disk.root()), args, optionsOf(layout, i));
             nodes.add(deployment.supervisor().add(new Member(i, disk, directory, deployment.logs(), command, floor)));
         }
         final List<Object> driverArgs =

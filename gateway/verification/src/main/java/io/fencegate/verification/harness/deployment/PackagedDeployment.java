@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -80,10 +81,11 @@ public final class PackagedDeployment extends TestDeployment {
         return server(name, "proxy", "--dir", root().resolve(name), servers, options);
     }
 
-    /** Returns a stopped proxy of the sequencer on loopback, with a number from 0. */
-    public SupervisedServer localProxy(final int index, final String channels) {
-        final Map<String, String> settings =
-                Map.of("proxy.listen", "127.0.0.1:" + proxyPort(index), "client.timeout", "5s");
+    /** Returns a stopped proxy of the sequencer on loopback, with a number from 0 and further settings. */
+    public SupervisedServer localProxy(final int index, final String channels, final Map<String, String> further) {
+        final Map<String, String> settings = new TreeMap<>(further);
+        settings.put("proxy.listen", "127.0.0.1:" + proxyPort(index));
+        settings.put("client.timeout", "5s");
         return proxy("proxy" + index, SEQUENCER, channels, options(settings));
     }
 
@@ -94,17 +96,17 @@ public final class PackagedDeployment extends TestDeployment {
 
     @Override
     public ChildProcess launchServer(final String name, final Object... args) {
-        return ChildProcess.startCommand(name, logs(), serverCommand(args));
+        return ChildProcess.startCommand(name, logs(), serverCommand(List.of(), args));
     }
 
     /** As under systemd, a server has its own session. In that of the clients, it would starve on a busy machine. */
-    List<String> serverCommand(final Object... args) {
-        return Stream.concat(Stream.of("setsid"), launcher(args).stream()).toList();
+    List<String> serverCommand(final List<String> environment, final Object... args) {
+        return Stream.concat(Stream.of("setsid"), launcher(environment, args).stream()).toList();
     }
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
-        return startProgram(expand(args).findFirst().orElseThrow(), "fencegate " + List.of(args), launcher(args));
+        return startProgram(expand(args).findFirst().orElseThrow(), "fencegate " + List.of(args), launcher(List.of(), args));
     }
 
     /** Starts any command line. The kind ends the name of its log, and failures have the description. */
@@ -167,7 +169,7 @@ public final class PackagedDeployment extends TestDeployment {
         thread.start();
     }
 
-    private List<String> launcher(final Object... args) {
-        return installation.command(List.of(), expand(args).toList());
+    private List<String> launcher(final List<String> environment, final Object... args) {
+        return installation.command(environment, expand(args).toList());
     }
 }
