@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "Clients write, delete, follow, take over and run jobs on a single and a replicated partition, also"
                     + " through proxies, while checkpoints, retention, backups, restores, rollbacks, imports, full disks,"
                     + " slow disks, secret rotations, pauses, stops and kills happen in random order."
- + " The gateways, the readers and every backup are"
+                    + " The gateways, the readers and every backup are"
                     + " compared with a model."
                     + " Needs root, nftables, iproute2 and a C compiler."
         },

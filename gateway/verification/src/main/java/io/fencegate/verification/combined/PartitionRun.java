@@ -64,7 +64,8 @@ final class PartitionRun implements AutoCloseable {
         logins = new Logins(deployment);
         isProxied = index == plan.proxied();
         settings = new TreeMap<>(plan.settings());
-        settings.put(Settings.GATEWAY_CREDENTIALS_FILE.name(), logins.credentials().toString());
+        settings.put(
+                Settings.GATEWAY_CREDENTIALS_FILE.name(), logins.credentials().toString());
         settings.putAll(operatorSettings());
         model = new PartitionModel(index);
         load = new WriteLoad(model, counts, aeronDirectory, random);
@@ -166,7 +167,7 @@ final class PartitionRun implements AutoCloseable {
         gateway.start();
         if (isMoved) {
             final String direct = url(WriteLoad.TIMEOUT);
- load.connect(connect(isProxied ? proxyUrl(WriteLoad.TIMEOUT) : direct), direct);
+            load.connect(connect(isProxied ? proxyUrl(WriteLoad.TIMEOUT) : direct), direct);
         }
         followers.follow(gateway);
     }
@@ -197,7 +198,8 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns the application's direct connection string. */
     String url(final Duration timeout) {
-        return "fencegate://" + PackagedDeployment.SEQUENCER.members() + query(timeout) + "&gateway=" + joinGateways(Addresses::members);
+        return "fencegate://" + PackagedDeployment.SEQUENCER.members() + query(timeout) + "&gateway="
+                + joinGateways(Addresses::members);
     }
 
     private String query(final Duration timeout) {

@@ -40,7 +40,7 @@ final class PartitionSteps {
                 new RollbackSteps(partition, servers, backups, random),
                 new SequencerSteps(partition, sequencer, random),
                 new ClientSteps(partition, servers, random),
- new RelayedSteps(partition, servers));
+                new RelayedSteps(partition, servers));
     }
 
     /**

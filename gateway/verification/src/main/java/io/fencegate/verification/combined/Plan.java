@@ -49,7 +49,8 @@ record Plan(Map<String, String> settings, int proxied, List<Entry> entries) {
             Step.STALL_SEQUENCER,
             Step.RESTART_PROXY);
 
-    private static final List<Step> SHORT_BOTH = List.of(Step.SHORT_LIVED_CLIENTS, Step.RETAIN_LEASE, Step.ROTATE_SECRET, Step.SLOW_DISK);
+    private static final List<Step> SHORT_BOTH =
+            List.of(Step.SHORT_LIVED_CLIENTS, Step.RETAIN_LEASE, Step.ROTATE_SECRET, Step.SLOW_DISK);
 
     /** A step, and the partition that it happens to. */
     record Entry(int partition, Step step) {

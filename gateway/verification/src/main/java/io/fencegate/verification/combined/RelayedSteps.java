@@ -75,7 +75,9 @@ final class RelayedSteps {
                 first.close();
                 servers.restartProxy();
                 require(retained.isConfirmed(), "a retained lease was lost");
-                withConnection(rival -> require(tryAcquire(rival, resource.name(), Duration.ZERO).isEmpty(), "a retained lease has a second holder"));
+                withConnection(rival -> require(
+                        tryAcquire(rival, resource.name(), Duration.ZERO).isEmpty(),
+                        "a retained lease has a second holder"));
                 try (HeldLock again = acquire(connection, resource.name())) {
                     require(again.token() == token, "a retained lease has changed its token");
                     write(again);
@@ -97,7 +99,8 @@ final class RelayedSteps {
     private void handOverPastDeadWaiter(final FencegateConnection holder, final FencegateConnection successor) {
         final String name = freshNames.next();
         final HeldLock held = acquire(holder, name);
-        final Invocation waiter = deployment.start("acquire", name, "--wait", "5m", "--url", partition.proxyUrl(TIMEOUT));
+        final Invocation waiter =
+                deployment.start("acquire", name, "--wait", "5m", "--url", partition.proxyUrl(TIMEOUT));
         partition.probe().awaitWaiters(name, 1);
         final CompletableFuture<HeldLock> next = successor.mutex(name).acquireAsync();
         partition.probe().awaitWaiters(name, 2);
@@ -148,7 +151,8 @@ final class RelayedSteps {
                 .orElseThrow(() -> Checks.violation(name + " is still locked after " + TIMEOUT.toMillis() + " ms"));
     }
 
-    private static Optional<HeldLock> tryAcquire(final FencegateConnection connection, final String name, final Duration wait) {
+    private static Optional<HeldLock> tryAcquire(
+            final FencegateConnection connection, final String name, final Duration wait) {
         try {
             return connection.lock(name, TTL).throwOnOutage().tryAcquire(wait);
         } catch (final InterruptedException unexpected) {

@@ -109,7 +109,15 @@ final class PartitionedRestoreSimulatorTest {
         final int count = (int) random.between(2, 3);
         for (int index = 0; index < count; index++) {
             final CheckInChecker checker = new CheckInChecker(scheduler, counters, findings);
-            final SiteContext context = new SiteContext(scheduler, network, cluster::nodes, settings, new Partition(index, count), checker, counters, history);
+            final SiteContext context = new SiteContext(
+                    scheduler,
+                    network,
+                    cluster::nodes,
+                    settings,
+                    new Partition(index, count),
+                    checker,
+                    counters,
+                    history);
             partitions.add(new SimulatedPartition(context, random.of("partition" + index)));
         }
         writeEverywhere();
@@ -127,8 +135,10 @@ final class PartitionedRestoreSimulatorTest {
                 TTL_MS,
                 0,
                 new NetworkSettings(false, MILLI_NS, 20 * MILLI_NS, 0, 0, 0, 0, 1),
-                new ClusterSettings(random.once(50) ? 1 : 3, limits, keys, 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true),
-                new GatewaySettings(16, WireLimits.PAYLOAD_LENGTH_MAX, SessionLimits.DEFAULT, disk, keys, 8, SECOND_NS, 0),
+                new ClusterSettings(
+                        random.once(50) ? 1 : 3, limits, keys, 100, 300 * MILLI_NS, 10 * SECOND_NS, 0, true),
+                new GatewaySettings(
+                        16, WireLimits.PAYLOAD_LENGTH_MAX, SessionLimits.DEFAULT, disk, keys, 8, SECOND_NS, 0),
                 new CallTimes(10 * SECOND_NS, 500 * MILLI_NS, 50 * MILLI_NS, 500 * MILLI_NS),
                 ReplicaSettings.SINGLE);
     }

@@ -41,7 +41,17 @@ final class SimulatedPartition {
                 .filter(name -> Partition.indexOf(name, partition.count()) == partition.index())
                 .toList();
         gateway = new RollbackDeployment(context, random.of("gateway"));
-        clients = new ClientContext(context.scheduler(), context.network(), context.nodes().get(), gateway.processes(), context.history(), context.counters(), settings.times(), WRITE_TIMEOUT_NS, false, true);
+        clients = new ClientContext(
+                context.scheduler(),
+                context.network(),
+                context.nodes().get(),
+                gateway.processes(),
+                context.history(),
+                context.counters(),
+                settings.times(),
+                WRITE_TIMEOUT_NS,
+                false,
+                true);
         gateway.start();
     }
 

@@ -67,8 +67,7 @@ public final class ContentCheck {
      * @param to the position at which its journal ends, or {@link LogModel#LIVE}
      */
     public void checkGateway(final Gateway gateway, final PartitionModel model, final long to) {
-        try (FencegateClient client =
-                FencegateClient.connect(config.withGateway(gateway.channel()))) {
+        try (FencegateClient client = FencegateClient.connect(config.withGateway(gateway.channel()))) {
             for (final ResourceModel resource : model.resources()) {
                 await(gateway, resource.name(), source -> tryCheck(source, client, gateway, resource, to));
             }

@@ -37,7 +37,9 @@ public final class TokenProbe {
             final Coverage<Count> counts) {
         this.deployment = deployment;
         this.counts = counts;
-        config = new Logins(deployment).operatorConfig(aeronDirectory).withSequencer(PackagedDeployment.SEQUENCER.sequencerEndpoints());
+        config = new Logins(deployment)
+                .operatorConfig(aeronDirectory)
+                .withSequencer(PackagedDeployment.SEQUENCER.sequencerEndpoints());
         names = model.names("probe-").iterator();
     }
 
@@ -86,7 +88,11 @@ public final class TokenProbe {
 
     /** Waits until a number of clients are queued for a lease. */
     public void awaitWaiters(final String name, final int count) {
-        awaitTrue(count + " waiters for " + name, config, client -> client.leases(name).stream().anyMatch(lease -> lease.resource().equals(name) && lease.waiters() >= count));
+        awaitTrue(
+                count + " waiters for " + name,
+                config,
+                client -> client.leases(name).stream()
+                        .anyMatch(lease -> lease.resource().equals(name) && lease.waiters() >= count));
     }
 
     /** Returns the grant of a lease on a new name, which is never released. */

@@ -79,7 +79,8 @@ public final class Gateway implements AutoCloseable {
             }
             final List<String> floor = layout.isNew() && i == 0 && !usesInit ? List.of("--floor", "0") : List.of();
             final Path directory = isReplicated() ? GatewayDirectory.member(disk.root(), i) : disk.root();
-            final List<String> command = deployment.serverCommand(SyncDelay.environment(disk.root()), args, optionsOf(layout, i));
+            final List<String> command =
+                    deployment.serverCommand(SyncDelay.environment(disk.root()), args, optionsOf(layout, i));
             nodes.add(deployment.supervisor().add(new Member(i, disk, directory, deployment.logs(), command, floor)));
         }
         final List<Object> driverArgs =

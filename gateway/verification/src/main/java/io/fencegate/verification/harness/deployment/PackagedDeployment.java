@@ -101,12 +101,14 @@ public final class PackagedDeployment extends TestDeployment {
 
     /** As under systemd, a server has its own session. In that of the clients, it would starve on a busy machine. */
     List<String> serverCommand(final List<String> environment, final Object... args) {
-        return Stream.concat(Stream.of("setsid"), launcher(environment, args).stream()).toList();
+        return Stream.concat(Stream.of("setsid"), launcher(environment, args).stream())
+                .toList();
     }
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
-        return startProgram(expand(args).findFirst().orElseThrow(), "fencegate " + List.of(args), launcher(List.of(), args));
+        return startProgram(
+                expand(args).findFirst().orElseThrow(), "fencegate " + List.of(args), launcher(List.of(), args));
     }
 
     /** Starts any command line. The kind ends the name of its log, and failures have the description. */

@@ -32,6 +32,7 @@ public record SecretRotation(PackagedDeployment deployment, Path credentials, Pa
         }
         Shell.run("mv", next, login.toString());
         deployment.run("credentials", credentials, "retire", old[0]);
-        deployment.await("the old secret to be refused", () -> auth.apply(old[0], old[1]).startsWith("-WRONG_CREDENTIALS"));
+        deployment.await(
+                "the old secret to be refused", () -> auth.apply(old[0], old[1]).startsWith("-WRONG_CREDENTIALS"));
     }
 }
