@@ -117,8 +117,8 @@ final class RelaySleep {
         plan.wakeWithin(quietNs);
         plan.onRenewalDue(session.size() > 0 ? nowNs : nowNs + quietNs);
         if (session.size() > session.unanswered()) {
-            // A longer sleep would not count in full towards the repeats of a queued acquire.
-            plan.wakeWithin(PatientClock.STEP_MAX_NS);
+            // Only the first part counts towards the repeats of a queued acquire, so a busy proxy gets fewer.
+            plan.wakeWithin(PatientClock.STEP_MAX_NS + link.loadDelayNs());
         }
         if (session.unanswered() > 0) {
             plan.onPending();
