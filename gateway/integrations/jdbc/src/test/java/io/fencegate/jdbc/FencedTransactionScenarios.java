@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.HeldLock;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.jdbc.internal.FenceTable;
+import io.fencegate.jdbc.internal.GuardedConnection;
+import io.fencegate.jdbc.internal.TransactionFence;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
 import io.fencegate.testsupport.TestDatabase;
@@ -264,7 +267,7 @@ abstract class FencedTransactionScenarios {
     }
 
     @Test
-    void everyRouteToTheDriversConnectionIsGuarded() throws Exception {
+    void everyInterfaceOfTheDriversConnectionIsGuarded() throws Exception {
         FencedTransactions.run(plain(SERIALIZABLE), acquire(oldGate, newCounter()), connection -> {
             final Statement statement = connection.createStatement();
             assertEquals(statement, statement.executeQuery("SELECT 1").getStatement());
@@ -275,13 +278,36 @@ abstract class FencedTransactionScenarios {
                 assertThrows(SQLException.class, reached::rollback);
             }
             try (Connection driver = DriverManager.getConnection(database.url())) {
-                assertFalse(connection.isWrapperFor(driver.getClass()));
-                assertThrows(SQLException.class, () -> connection.unwrap(driver.getClass()));
                 for (final Class<?> type : driver.getClass().getInterfaces()) {
                     assertTrue(type.isInstance(connection.unwrap(type)));
                 }
             }
         });
+    }
+
+    @Test
+    void theDriversClassIsAvailableWhereTheSessionHoldsTheNamedLock() throws Exception {
+        final HeldLock held = acquire(oldGate, newCounter());
+        try (Connection driver = DriverManager.getConnection(database.url())) {
+            final Class<?> type = driver.getClass();
+            FencedTransactions.run(plain(SERIALIZABLE), held, connection -> {
+                assertTrue(connection.isWrapperFor(type));
+                assertEquals(type, connection.unwrap(type).getClass());
+            });
+
+            driver.setAutoCommit(false);
+            final FenceTable underJta = FenceTable.of(driver, false);
+            final TransactionFence fence = new TransactionFence(underJta, held);
+            fence.enter();
+            final Connection guarded = new GuardedConnection(underJta).proxy();
+            if (kind == TestDatabase.Kind.POSTGRESQL) {
+                assertFalse(guarded.isWrapperFor(type));
+                assertThrows(SQLException.class, () -> guarded.unwrap(type));
+            } else {
+                assertEquals(driver, guarded.unwrap(type));
+            }
+            fence.exit(false);
+        }
     }
 
     @Test

@@ -53,6 +53,9 @@ public abstract class FenceTable {
     /** Throws if the work's SQL could commit without the named locks. {@code sql} is empty for a batch of any SQL. */
     abstract void beforeExecution(String sql) throws SQLException;
 
+    /** Returns whether the resource's named lock outlasts a transaction that the work ends. */
+    abstract boolean hasSessionLock();
+
     abstract String definition();
 
     /** Takes a named lock without waiting. It lasts at least until the transaction ends. */

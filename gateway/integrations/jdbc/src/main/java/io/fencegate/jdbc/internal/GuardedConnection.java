@@ -10,12 +10,13 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Wrapper;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
  * The connection that the work gets. It refuses to end the transaction or its locks, and so do its statements, result
- * sets and metadata, and what they unwrap to. Each has the interfaces of the object that it guards.
+ * sets and metadata, and the interfaces that they unwrap to. Each has all interfaces of the object that it guards.
  */
 public final class GuardedConnection {
     private static final ClassValue<Class<?>[]> INTERFACES = new ClassValue<>() {
@@ -67,6 +68,16 @@ public final class GuardedConnection {
         }
     }
 
+    /** No proxy can stand in for a class, so only the session's named lock fences its SQL after a rollback. */
+    private Object unwrapToClass(final Wrapper wrapper, final Class<?> type) throws SQLException {
+        if (!table.hasSessionLock()) {
+            throw new SQLException("Behind a pooler or under JTA, the work of a fenced transaction must not unwrap to a"
+                    + " class, whose SQL cannot be fenced: class=" + type.getName()
+                    + ". Use an interface, such as PGConnection.");
+        }
+        return wrapper.unwrap(type);
+    }
+
     private static void checkConnectionCall(final String name, final Object argument) throws SQLException {
         if ("commit".equals(name)
                 || "rollback".equals(name) && argument == null
@@ -109,14 +120,12 @@ public final class GuardedConnection {
                 // Spring closes a connection that was borrowed before the fence, unless it equals the bound one.
                 return proxy == first || target.equals(first);
             }
-            if (first instanceof Class<?> type && !type.isInterface()) {
+            if (first instanceof Class<?> type && !type.isInterface() && target instanceof Wrapper wrapper) {
                 if ("isWrapperFor".equals(name)) {
-                    return false;
+                    return table.hasSessionLock() && wrapper.isWrapperFor(type);
                 }
                 if ("unwrap".equals(name)) {
-                    throw new SQLException("The work of a fenced transaction must not unwrap to a class, whose SQL"
-                            + " cannot be fenced: class=" + type.getName()
-                            + ". Use an interface, such as PGConnection.");
+                    return unwrapToClass(wrapper, type);
                 }
             }
             if (target instanceof Connection) {

@@ -57,6 +57,11 @@ final class MariaDbTable extends FenceTable {
         }
     }
 
+    @Override
+    boolean hasSessionLock() {
+        return !keysLocked.isEmpty();
+    }
+
     /** A collation would make different names equal. */
     @Override
     String definition() {

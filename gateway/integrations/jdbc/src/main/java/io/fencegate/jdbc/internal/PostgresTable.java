@@ -37,6 +37,11 @@ final class PostgresTable extends FenceTable {
     void beforeExecution(final String sql) {}
 
     @Override
+    boolean hasSessionLock() {
+        return keyKept != null;
+    }
+
+    @Override
     public boolean isInTransaction() throws SQLException {
         return number("SELECT (pg_current_xact_id_if_assigned() IS NOT NULL)::int") != 0;
     }
