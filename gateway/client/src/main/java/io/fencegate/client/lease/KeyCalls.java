@@ -39,20 +39,21 @@ public final class KeyCalls {
 
     /**
      * Adds or retires a key. This is an operator call. Before it adds a key, it asks the servers' status ports
-     * whether they have it, because a node that lacks a live key exits.
+     * whether they have it, because a node that lacks a live key exits. A node that cannot be checked, as through a
+     * proxy, is assumed to have it; {@link #change(KeyChange, boolean)} can refuse that too.
      *
      * @param change the change, signed with the newest live key
      * @return the live keys after the change
-     * @throws io.fencegate.client.error.UnsafeKeyException if a server lacks the key, or a node cannot be checked
+     * @throws io.fencegate.client.error.UnsafeKeyException if a server reports that it lacks the key
      * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public LiveKeys change(final KeyChange change) {
-        return change(change, false);
+        return change(change, true);
     }
 
     /**
-     * Like {@link #change(KeyChange)}, for a deployment in which a node is down or has no reachable status port.
+     * Like {@link #change(KeyChange)}, but unless it is forced, it also refuses if a node cannot be checked.
      *
      * @param change the change, signed with the newest live key
      * @param isForced whether a node that cannot be checked is assumed to have the key

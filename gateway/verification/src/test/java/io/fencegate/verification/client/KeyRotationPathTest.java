@@ -96,7 +96,7 @@ class KeyRotationPathTest {
         final FencedWriter writer = client.open(lease.grant());
         write(writer, 1);
 
-        assertThrows(UnsafeKeyException.class, () -> operator.keys().change(signed(Action.ADD, TWO, ONE, 1)));
+        assertThrows(UnsafeKeyException.class, () -> operator.keys().change(signed(Action.ADD, TWO, ONE, 1), false));
         assertEquals(List.of(ONE), keysOf(operator.keys().live()));
 
         all = List.of(ONE, TWO);
@@ -191,7 +191,7 @@ class KeyRotationPathTest {
     /** These nodes have no status port. */
     private LiveKeys change(final Action action, final SealKey key, final SealKey by) {
         return operator.keys()
-                .change(signed(action, key, by, operator.keys().live().revision()), true);
+                .change(signed(action, key, by, operator.keys().live().revision()));
     }
 
     private static KeyChange signed(final Action action, final SealKey key, final SealKey by, final long revision) {
