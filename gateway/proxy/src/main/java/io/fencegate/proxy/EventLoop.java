@@ -162,6 +162,7 @@ final class EventLoop implements AutoCloseable {
     private void readBackend() {
         backend.publish(counters);
         unreachableServer = backend.unreachableServer();
+        relays.setReady(unreachableServer == null && !isMovingClients);
     }
 
     private void closeGradually() {

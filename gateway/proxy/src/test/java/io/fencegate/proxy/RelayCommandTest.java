@@ -1,6 +1,7 @@
 package io.fencegate.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.proxy.metrics.ProxyCounter;
@@ -22,6 +23,22 @@ class RelayCommandTest extends ProxyFixture {
         client.send("FG.RELAY", "2").expectError("UNSUPPORTED");
         assertTrue(client.call("FG.RELAY", "1").startsWith("+OK 1,3 "));
         awaitCounter(ProxyCounter.CONNECTIONS, 0);
+    }
+
+    @Test
+    void aProxyThatIsCutOffOrStoppingReportsThat() throws IOException {
+        launch();
+        backend.unreachableServer = "sequencer";
+        assertTrue(reportsUnready());
+        backend.unreachableServer = null;
+        assertFalse(reportsUnready());
+        assertTrue(proxy.moveClients(Duration.ofMinutes(1)));
+        assertTrue(reportsUnready());
+    }
+
+    private boolean reportsUnready() throws IOException {
+        skip(Duration.ofSeconds(1));
+        return connect().call("FG.RELAY", "1").endsWith(" UNREADY");
     }
 
     @Test

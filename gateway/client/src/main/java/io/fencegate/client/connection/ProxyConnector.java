@@ -63,6 +63,7 @@ final class ProxyConnector implements ClientSource {
             if (current.cycle(client::poll) == 0 && current.events() == events && describe.state() == null) {
                 final long nowNs = System.nanoTime();
                 current.plan().onPending();
+                current.plan().onCallerWaiting();
                 sleeper.sleep(current.prepareSleep(nowNs, nowNs - startNs), true);
             }
         }

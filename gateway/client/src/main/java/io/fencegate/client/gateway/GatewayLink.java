@@ -321,7 +321,7 @@ public final class GatewayLink implements AutoCloseable {
                 backoff.onFailure(nowNs);
             }
             final long deferralNs = DEFERRAL_DELAYS * address.loadDelayNs();
-            isReconnectDeferred = deferralNs > 0;
+            isReconnectDeferred = deferralNs > 0 && !address.relayed().link().hasJustReturned(timer.realNs());
             deferredUntilNs = timer.realNs() + deferralNs + JITTER.draw(2 * deferralNs);
             CloseHelper.close(session);
             session = null;

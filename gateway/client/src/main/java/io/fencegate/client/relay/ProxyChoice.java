@@ -19,6 +19,9 @@ final class ProxyChoice {
     private int current = -1;
     private long returnNs;
 
+    /** The preferred proxy may then be silent, and a search would spend much of a lease on it. */
+    private boolean hasTriedToReturn;
+
     ProxyChoice(final int count, final Jitter jitter) {
         this.count = count;
         this.jitter = jitter;
@@ -26,12 +29,17 @@ final class ProxyChoice {
 
     void onConnected(final int index, final long nowNs) {
         current = index;
+        hasTriedToReturn = false;
         postponeReturn(nowNs);
     }
 
     /** Returns the index to try first. A client that is still connected, but reaches no server, tries each in turn. */
     int first(final boolean isConnected, final long loadDelayNs) {
-        return !isConnected && loadDelayNs > 0 && current > 0 ? 0 : (current + 1) % count;
+        final int next = (current + 1) % count;
+        if (isConnected || loadDelayNs == 0 || current <= 0) {
+            return next;
+        }
+        return hasTriedToReturn ? Math.max(1, next) : 0;
     }
 
     /** Returns true if an idle client should now try its preferred proxy, and then not again for a while. */
@@ -40,7 +48,8 @@ final class ProxyChoice {
             return false;
         }
         postponeReturn(nowNs);
-        return loadDelayNs >= RETURN_LOAD_DELAY_NS;
+        hasTriedToReturn = loadDelayNs >= RETURN_LOAD_DELAY_NS;
+        return hasTriedToReturn;
     }
 
     private void postponeReturn(final long nowNs) {

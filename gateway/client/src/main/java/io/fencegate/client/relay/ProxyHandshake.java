@@ -34,8 +34,9 @@ final class ProxyHandshake implements AutoCloseable {
      *
      * @param memberCounts the number of gateway members of each partition
      * @param instanceId distinguishes it from other proxies at the same address
+     * @param isReady false if it is stopping, or does not reach its servers
      */
-    record Greeting(List<Integer> memberCounts, String instanceId) {}
+    record Greeting(List<Integer> memberCounts, String instanceId, boolean isReady) {}
 
     /** A reply with which the proxy refuses the client. */
     static final class RefusedException extends IOException {
@@ -83,7 +84,7 @@ final class ProxyHandshake implements AutoCloseable {
         if (words.length < 2) {
             throw new FramingException("the proxy has not identified itself");
         }
-        return new Greeting(memberCounts(words[0]), words[1]);
+        return new Greeting(memberCounts(words[0]), words[1], !List.of(words).contains(RelayProtocol.UNREADY));
     }
 
     /** Returns whether the server has replied to anything, so that both sides agree on the use of TLS. */

@@ -89,13 +89,17 @@ public final class RelayLink implements AutoCloseable {
 
     /** Creates a link whose client sleeps between duty cycles. The caller closes the sleeper. */
     public RelayLink(final ProxyAddresses addresses, final Login login, final SocketWait sleeper) {
+        this(addresses, login, sleeper, new ProxyChoice(addresses.proxies().size(), RelayLink::randomUpTo));
+    }
+
+    RelayLink(final ProxyAddresses addresses, final Login login, final SocketWait sleeper, final ProxyChoice choice) {
         JvmFlags.check();
         heartbeats.setWaiting(sleeper == null);
         this.sleeper = sleeper;
         this.addresses = addresses;
         this.searchOrder = addresses.inSearchOrder();
         this.login = login;
-        choice = new ProxyChoice(addresses.proxies().size(), RelayLink::randomUpTo);
+        this.choice = choice;
     }
 
     /**
@@ -207,6 +211,11 @@ public final class RelayLink implements AutoCloseable {
         return heartbeats.loadDelayNs();
     }
 
+    /** Returns whether the client has just moved to its preferred proxy, which clients do one by one. */
+    public boolean hasJustReturned(final long nowNs) {
+        return isReturning && nowNs - connectedNs < RETRY_LONGEST_NS;
+    }
+
     /** Limits the load delay to what the client's TTLs and timeouts leave room for. */
     public void limitLoadDelay(final long maxNs) {
         heartbeats.limitLoadDelay(maxNs);
@@ -236,7 +245,7 @@ public final class RelayLink implements AutoCloseable {
             search = null;
             if (!isReturning) {
                 onSearchEnded(ended, nowNs);
-            } else if (ended.socket() != null && (isIdle || connection == null)) {
+            } else if (ended.socket() != null && ended.greeting().isReady() && isIdle) {
                 moveTo(ended, nowNs);
             } else {
                 ended.cancel();
@@ -247,6 +256,9 @@ public final class RelayLink implements AutoCloseable {
     private void onLost(final long nowNs) {
         problem = new IOException("lost the proxy: " + connection.loss().getMessage());
         replaceConnection(null);
+        if (isReturning) {
+            cancelSearch();
+        }
         if (nowNs - connectedNs > RETRY_LONGEST_NS) {
             backoff.onSuccess();
         }
@@ -295,7 +307,7 @@ public final class RelayLink implements AutoCloseable {
                 failedSearches++;
                 problem = new IOException(ended.problems());
             }
-        } else if (hasConnection && (ended.greeting().equals(greeting) || !isServerMissed.getAsBoolean())) {
+        } else if (hasConnection && (ended.greeting().instanceId().equals(greeting.instanceId()) || !isServerMissed.getAsBoolean())) {
             ended.cancel();
         } else {
             moveTo(ended, nowNs);
@@ -397,6 +409,10 @@ public final class RelayLink implements AutoCloseable {
     public void close() {
         isClosed = true;
         disconnect("the client is closed");
+        cancelSearch();
+    }
+
+    private void cancelSearch() {
         if (search != null) {
             search.cancel();
             search = null;

@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RelayProtocol {
     public static final String COMMAND = "FG.RELAY";
+
+    /** Ends the reply to {@link #COMMAND} while the proxy is stopping, or does not reach its servers. */
+    public static final String UNREADY = "UNREADY";
     public static final int VERSION = 1;
 
     public static final int STREAM_ID_OFFSET = 4;

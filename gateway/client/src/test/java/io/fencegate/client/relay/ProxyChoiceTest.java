@@ -26,6 +26,16 @@ class ProxyChoiceTest {
     }
 
     @Test
+    void aSearchAfterAFailedReturnSkipsThePreferredProxy() {
+        choice.onConnected(2, 0);
+        assertTrue(choice.takeReturn(PAUSE_NS, BUSY_NS));
+        assertEquals(1, choice.first(false, BUSY_NS));
+
+        choice.onConnected(1, 0);
+        assertEquals(0, choice.first(false, BUSY_NS));
+    }
+
+    @Test
     void aClientOfABusyProxyTriesToReturnOnceInEachPause() {
         choice.onConnected(2, 0);
         assertFalse(choice.takeReturn(PAUSE_NS - 1, BUSY_NS));

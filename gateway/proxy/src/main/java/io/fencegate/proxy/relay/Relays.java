@@ -66,6 +66,7 @@ public final class Relays {
     private long memory;
     private int waitingCount;
     private boolean expectsResponse;
+    private boolean isReady = true;
 
     /** {@code memoryMax} limits the bytes by which the buffers of all clients may grow. */
     public Relays(
@@ -101,7 +102,12 @@ public final class Relays {
         counters.set(ProxyCounter.JAVA_CLIENTS, all.size());
         final String counts =
                 servers.memberCounts().stream().map(String::valueOf).collect(Collectors.joining(","));
-        reply(channel, "+OK " + counts + " " + instanceId);
+        reply(channel, "+OK " + counts + " " + instanceId + (isReady ? "" : " " + RelayProtocol.UNREADY));
+    }
+
+    /** Sets whether clients that have a working proxy may move to this one. */
+    public void setReady(final boolean value) {
+        isReady = value;
     }
 
     private static ChannelFuture reply(final Channel channel, final String line) {
