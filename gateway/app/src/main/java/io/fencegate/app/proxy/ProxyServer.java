@@ -42,6 +42,7 @@ import org.slf4j.event.Level;
 public final class ProxyServer {
     private static final String READY = "READY";
     private static final String STARTING = "STARTING";
+    private static final String STOPPING = "STOPPING";
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** How long the start waits for the servers, so that a health check right after it passes if they run. */
@@ -61,6 +62,8 @@ public final class ProxyServer {
     private Map<Setting<?>, String> servers = Map.of();
     private String readiness = STARTING;
     private String lastWarning;
+    private boolean closesGradually = true;
+    private boolean isDraining;
 
     private ProxyServer(final Configuration configuration, final boolean isRestarted) {
         this.isRestarted = isRestarted;
@@ -106,6 +109,12 @@ public final class ProxyServer {
         return configuration.get(Settings.PROXY_LISTEN).isPresent()
                 ? Optional.of(new ProxyServer(ProxySettings.withinFileLimit(configuration), true))
                 : Optional.empty();
+    }
+
+    /** Makes a stop close all connections at once, for a process with all servers. Its clients can move nowhere. */
+    public ProxyServer withoutGradualClose() {
+        closesGradually = false;
+        return this;
     }
 
     /**
@@ -212,10 +221,12 @@ public final class ProxyServer {
     }
 
     private boolean moveClients() {
-        if (proxy == null || proxy.moveClients(Duration.ofSeconds(1))) {
+        if (proxy == null || !closesGradually || proxy.moveClients(Duration.ofSeconds(1))) {
             return true;
         }
         warn("the proxy closes its connections gradually; a second signal stops it at once");
+        isDraining = true;
+        publish();
         return false;
     }
 
@@ -253,7 +264,9 @@ public final class ProxyServer {
     private void updateReadiness() {
         final String unreachable = proxy == null ? null : proxy.unreachableServer();
         final String next;
-        if (unreachable != null) {
+        if (isDraining) {
+            next = STOPPING;
+        } else if (unreachable != null) {
             next = "NO_" + unreachable.toUpperCase(Locale.ROOT);
         } else {
             next = proxy == null ? STARTING : READY;

@@ -105,6 +105,7 @@ public final class UpCommand extends ServerCommand {
             final Configuration configuration, final Path directory, final Components components) {
         ProxySettings.requireFitForUp(configuration);
         final Optional<Deployment.ProxyLauncher> proxy = ProxyServer.of(configuration)
+                .map(ProxyServer::withoutGradualClose)
                 .map(server -> servers -> server.launch(ProxyTarget.of(servers), directory, components));
         final ServerEndpoints endpoints = new Deployment(configuration, directory, terminal(), components)
                 .startAll(floor.floor(configuration, replaces), replaces, proxy);

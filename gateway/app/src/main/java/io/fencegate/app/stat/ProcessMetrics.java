@@ -123,7 +123,7 @@ public final class ProcessMetrics implements AutoCloseable {
     }
 
     private List<ServerStats> read(final Configuration configuration, final Path directory) {
-        return components.isStopping()
+        return components.isStopping() && !components.isDraining()
                 ? List.of()
                 : RunningServers.ofProcess(configuration, directory, components::hasCounters)
                         .read();

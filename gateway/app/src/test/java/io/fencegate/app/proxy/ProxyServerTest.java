@@ -1,10 +1,13 @@
 package io.fencegate.app.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.assembly.config.Configuration;
 import io.fencegate.assembly.config.Settings;
+import io.fencegate.assembly.driver.ProxyCountersFile;
 import io.fencegate.assembly.process.Components;
 import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.cluster.config.PortFinder;
@@ -14,8 +17,10 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,13 +35,7 @@ class ProxyServerTest {
     @Test
     void besideServersItStartsAgainAfterOneOfItsThreadsFails(@TempDir final Path directory) throws Exception {
         final int port = PortFinder.inARow(HOST, 4);
-        final Configuration configuration = Configuration.of(Settings.own(), List.of())
-                .with(
-                        Map.of(
-                                Settings.PROXY_LISTEN, HOST + ":" + port,
-                                Settings.CLIENT_SEQUENCER_ENDPOINTS, "0=" + HOST + ":" + (port + 1),
-                                Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(HOST + ":" + (port + 2))),
-                        "test");
+        final Configuration configuration = configuration(port);
         try (Components components = new Components(() -> false)) {
             ProxyServer.besideServers(configuration)
                     .orElseThrow()
@@ -57,6 +56,41 @@ class ProxyServerTest {
                 assertEquals("+PONG", ping(after));
             }
         }
+    }
+
+    @Test
+    void itPublishesItsCountersWhileItClosesConnectionsGradually(@TempDir final Path directory) throws Exception {
+        final int port = PortFinder.inARow(HOST, 4);
+        final Configuration configuration = configuration(port);
+        final List<Socket> crowd = new ArrayList<>();
+        try (Components components = new Components(() -> false)) {
+            final ProxyServer server = ProxyServer.besideServers(configuration).orElseThrow();
+            server.launch(ProxyTarget.find(configuration, directory, components), directory, components);
+            for (int i = 0; i < 300; i++) {
+                crowd.add(new Socket(HOST, port));
+                assertEquals("+PONG", ping(crowd.get(i)));
+            }
+
+            assertFalse(components.drain());
+            assertTrue(components.isDraining());
+            assertEquals("STOPPING", ProxyCountersFile.read(directory, 0).get("READINESS"));
+
+            server.withoutGradualClose();
+            assertTrue(components.drain());
+            assertFalse(components.isDraining());
+        } finally {
+            CloseHelper.closeAll(crowd);
+        }
+    }
+
+    private static Configuration configuration(final int port) {
+        return Configuration.of(Settings.own(), List.of())
+                .with(
+                        Map.of(
+                                Settings.PROXY_LISTEN, HOST + ":" + port,
+                                Settings.CLIENT_SEQUENCER_ENDPOINTS, "0=" + HOST + ":" + (port + 1),
+                                Settings.CLIENT_GATEWAY_CHANNEL, GatewayAddress.toChannel(HOST + ":" + (port + 2))),
+                        "test");
     }
 
     private static ThreadGroup groupOfProxy() {

@@ -14,8 +14,8 @@ import org.agrona.CloseHelper;
 /**
  * The components that a process has launched. They are closed in reverse order, also after a failed launch.
  *
- * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters}, {@link #isRestarting} and
- * {@link #isStopping}.
+ * <p>Not thread-safe, except for {@link #runChecks}, {@link #hasCounters}, {@link #isRestarting},
+ * {@link #isDraining} and {@link #isStopping}.
  */
 public final class Components implements AutoCloseable {
     /** Thrown when shutdown is requested during start-up. */
@@ -34,6 +34,7 @@ public final class Components implements AutoCloseable {
     private final Set<Path> counters = ConcurrentHashMap.newKeySet();
     private final List<BooleanSupplier> areRunning = new CopyOnWriteArrayList<>();
     private final BooleanSupplier isShutdownRequested;
+    private volatile boolean isDraining;
     private volatile boolean isClosed;
 
     /**
@@ -73,7 +74,13 @@ public final class Components implements AutoCloseable {
 
     /** Continues the steps that precede a shutdown, and returns whether all are done. */
     public boolean drain() {
-        return drains.stream().allMatch(BooleanSupplier::getAsBoolean);
+        isDraining = !drains.stream().allMatch(BooleanSupplier::getAsBoolean);
+        return !isDraining;
+    }
+
+    /** Returns whether the components still serve, because a step before the shutdown takes long. */
+    public boolean isDraining() {
+        return isDraining && !isClosed;
     }
 
     /** Records where a component has its counters: a media driver's directory, or the link to a proxy's file. */
