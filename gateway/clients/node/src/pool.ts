@@ -110,11 +110,15 @@ export class Pool {
   }
 
   #take(): Connection {
-    for (let idle = this.#idle.pop(); idle; idle = this.#idle.pop()) {
-      if (idle.redis.status === "ready") {
-        idle.redis.stream.ref();
-        return idle;
-      }
+    const idle = this.#idle.pop();
+    if (idle?.redis.status === "ready") {
+      idle.redis.stream.ref();
+      return idle;
+    }
+    if (idle) {
+      // A stopping proxy closes its connections one by one, and still accepts new ones.
+      this.#moves++;
+      this.#dropIdle();
     }
     return this.#create();
   }
