@@ -43,6 +43,11 @@ final class Assessment {
                 .collect(Collectors.groupingBy(Server::cluster, LinkedHashMap::new, Collectors.toList()));
         clusters.forEach(this::assess);
         clusters.forEach(this::assessDisksAndCommits);
+        servers.stream()
+                .filter(Server::isAboutToStop)
+                .map(Server::host)
+                .distinct()
+                .forEach(host -> impairments.add(host + " is stopping"));
         weaknesses.addAll(impairments);
         if (haveDifferentSecrets()) {
             weaknesses.add("the hosts have different secret files; copy the current one to all");

@@ -53,6 +53,11 @@ record Server(String role, int partition, int node, String address, String host,
                         : "LEADER".equals(fields.get("nodeRole")));
     }
 
+    /** Returns whether it serves only until its host's proxy has closed its connections. */
+    boolean isAboutToStop() {
+        return isReady() && "STOPPING".equals(fields.get("missing"));
+    }
+
     boolean hasSlowDisk() {
         return syncMs() >= SLOW_SYNC_MS;
     }

@@ -1,6 +1,7 @@
 package io.fencegate.app.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +45,17 @@ class AssessmentTest {
         assertEquals(state, assessment.state());
         assertEquals(canLoseHost, assessment.canLoseHost());
         assertEquals(canLoseHost, assessment.reasons().isEmpty());
+    }
+
+    @Test
+    void noOtherHostMayStopWhileOneIsAboutTo() {
+        final List<Server> servers = cluster(Server.GATEWAY, 0, "LFF", "abc");
+        servers.get(0).fields().put("missing", "STOPPING");
+        final Assessment assessment = new Assessment(servers);
+
+        assertEquals(Assessment.State.DEGRADED, assessment.state());
+        assertFalse(assessment.canLoseHost());
+        assertEquals(List.of("a is stopping"), assessment.reasons());
     }
 
     @Test
