@@ -307,7 +307,8 @@ public final class RelayLink implements AutoCloseable {
                 failedSearches++;
                 problem = new IOException(ended.problems());
             }
-        } else if (hasConnection && (ended.greeting().instanceId().equals(greeting.instanceId()) || !isServerMissed.getAsBoolean())) {
+        } else if (hasConnection
+                && (ended.greeting().instanceId().equals(greeting.instanceId()) || !isServerMissed.getAsBoolean())) {
             ended.cancel();
         } else {
             moveTo(ended, nowNs);

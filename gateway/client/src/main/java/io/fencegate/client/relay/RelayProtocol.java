@@ -19,6 +19,7 @@ public final class RelayProtocol {
 
     /** Ends the reply to {@link #COMMAND} while the proxy is stopping, or does not reach its servers. */
     public static final String UNREADY = "UNREADY";
+
     public static final int VERSION = 1;
 
     public static final int STREAM_ID_OFFSET = 4;

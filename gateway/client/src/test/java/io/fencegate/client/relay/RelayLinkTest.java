@@ -44,7 +44,8 @@ class RelayLinkTest {
             final ServerSocketChannel proxy = ServerSocketChannel.open().bind(new InetSocketAddress(HOST, 0));
             proxy.configureBlocking(false);
             proxies.add(proxy);
-            addresses.add(InetSocketAddress.createUnresolved(HOST, proxy.socket().getLocalPort()));
+            addresses.add(
+                    InetSocketAddress.createUnresolved(HOST, proxy.socket().getLocalPort()));
         }
         link = new RelayLink(new ProxyAddresses(addresses, false, null, null, null), Login.NONE, sleeper, choice);
         accept(0).close();
