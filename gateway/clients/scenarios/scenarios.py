@@ -132,6 +132,17 @@ def killed_proxy(run: Run) -> None:
 
 
 @scenario
+def stopping_proxy(run: Run) -> None:
+    relay, name = run.relay(), run.name
+    client = run.client(run.servers.url(relay.port, run.servers.port))
+    client.call("lock", name)
+    relay.close_connections()
+    equal(run.client().payloads(name), [])
+    equal(client.call("write", name, payloads=["once"]), 0)
+    equal(relay.appends, 0)
+
+
+@scenario
 def silent_proxy(run: Run) -> None:
     relay, name = run.relay(), run.name
     client = run.client(run.servers.url(relay.port, run.servers.port) + "&timeout=6s")

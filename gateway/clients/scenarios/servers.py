@@ -108,12 +108,19 @@ class Relay(socketserver.ThreadingTCPServer):
         self.flowing = threading.Event()  # Requests wait while it is clear.
         self.flowing.set()
         self.delayed_replies: list[bytes] = []
+        self.connections: list[socket.socket] = []
         self._proxy_port = proxy_port
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def __exit__(self, *_: object) -> None:
         self.shutdown()
         self.server_close()
+
+    def close_connections(self) -> None:
+        """Keeps listening, like a stopping proxy."""
+        for connection in self.connections:
+            with suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)
 
     def _translate_login(self, request: bytes) -> bytes:
         login = re.search(rb"(?<=\nalice\r\n)\$\d+\r\n(.*)\r\n", request)
@@ -124,6 +131,7 @@ class Relay(socketserver.ThreadingTCPServer):
         return request.replace(login[0], b"$%d\r\n%s\r\n" % (len(secret), secret))
 
     def finish_request(self, request: Any, client_address: Any) -> None:
+        self.connections.append(request)
         with suppress(OSError), socket.create_connection(("127.0.0.1", self._proxy_port)) as proxy:
             loss = None
             while data := (source := select.select([request, proxy], [], [])[0][0]).recv(65536):
