@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  * would finish their TLS handshakes after their leases have ended. Not thread-safe.
  */
 final class GradualClose {
-    /** So many connections may move at once, and are left to the proxy's close. */
-    static final int AT_ONCE = 100;
+    /** So many connections are left to the proxy's close. More would slow the election that may follow it. */
+    static final int AT_ONCE = 10;
 
     static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
 

@@ -23,7 +23,7 @@ class GradualCloseTest {
         final GradualClose close = start(1_000);
         assertFalse(close.poll(TimeUnit.SECONDS.toNanos(10) - 1));
         assertEquals(400, closed);
-        assertTrue(close.poll(TimeUnit.SECONDS.toNanos(23)));
+        assertTrue(close.poll(TimeUnit.SECONDS.toNanos(25)));
         assertEquals(1_000 - GradualClose.AT_ONCE, closed);
     }
 
